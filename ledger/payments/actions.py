@@ -13,7 +13,6 @@ from common.wording import possessive
 from ledger.models import Payment, Recharge
 from ledger.parties import is_deserted, is_member, manages_for_others, manages_money, speaks_for, works_at
 from ledger.payments import emails
-from ledger.recharges.actions import deduct_refunds, lock_parties
 
 
 @transaction.atomic
@@ -115,15 +114,12 @@ def confirm_several(payments, *, by):
 
 
 @transaction.atomic
-def undo(payment, *, reason, by, deducts_refunds=False):
-    """Let `payment` count no longer, and tell both sides the `reason`. If it `deducts_refunds`, what corrections give
-    back of it comes off what is owed again. That would be wrong for a payment that arrived and is to be recorded anew.
+def undo(payment, *, reason, by):
+    """Let `payment` count no longer, and tell both sides the `reason`.
 
     Raises ValidationError without a reason, if the invoice was cancelled, because what was paid is then paid back, and
     if the payment is confirmed, unless `by` speaks for the school or the fund that paid.
     """
-    if deducts_refunds:  # no correction is issued or cancelled meanwhile
-        lock_parties(payment.recharge.invoice, [payment.recharge.creditor])
     payment = _locked(payment)
     if payment.undone_at:
         return payment  # a second press
@@ -138,12 +134,8 @@ def undo(payment, *, reason, by, deducts_refunds=False):
         recharge.to_confirm_pence -= payment.amount_pence
     recharge.save(update_fields=["to_confirm_pence", "left_pence"])
     _history("undid", payment, by=by)
-    deducted = deduct_refunds(recharge) if deducts_refunds and payment.amount_pence > 0 else 0
-    if deducted:
-        text = f"deducted a refund of {pounds(deducted)} from what {payment.payer} owes {payment.payee}"
-        history.record(text, by=by, about=recharge.invoice)
     emails.answered(payment)
-    emails.undone(payment, deducted_pence=deducted, by=by)
+    emails.undone(payment, by=by)
     return payment
 
 

@@ -3,7 +3,6 @@
 from clusters import members
 from clusters.permissions.people import people_with
 from clusters.permissions.table import MONEY_MANAGERS
-from common.money import pounds
 from ledger.parties import is_member, manages_for_others
 from outbox import actions as outbox
 
@@ -43,15 +42,13 @@ def _question(payment):
     return f"Please confirm {payment.amount} from {payment.payer} to {payment.payee}, reference {payment.reference}"
 
 
-def undone(payment, *, deducted_pence, by):
-    """Both sides learn that the payment no longer counts, why, and how much of a refund was deducted."""
+def undone(payment, *, by):
+    """Both sides learn that the payment no longer counts, and why."""
     recharge, to = payment.recharge, set()
     schools = [side for side in (payment.payer, payment.payee) if is_member(side)]
     to.update(members.budget_holders(schools))
     if len(schools) < 2:
         to.update(people_with(MONEY_MANAGERS, on=recharge.invoice))
     context = {"payment": payment, "recharge": recharge, "invoice": recharge.invoice}
-    again = abs(payment.amount_pence) - deducted_pence
-    context |= {"again": pounds(again) if again > 0 else "", "deducted": deducted_pence and pounds(deducted_pence)}
     template, once = "ledger/payments/emails/undone", f"payment {payment.pk}"  # the next one may read the same
     outbox.send(template, to=to, about=recharge.invoice, by=by, include_by=True, once=once, **context)

@@ -3,7 +3,7 @@
 from django import forms
 from django.utils import timezone
 
-from common.forms import Choice, DateField, PoundsField, ReasonField
+from common.forms import DateField, PoundsField, ReasonField
 from ledger.payments import bank_file
 
 
@@ -24,20 +24,6 @@ class UndoForm(forms.Form):
         help_text="Anyone who opens the recharge can read this. For example, the journal was returned",
         missing="Enter why the payment is undone",
     )
-    refund = forms.ChoiceField(
-        label="What happens to the refund?",
-        widget=forms.RadioSelect,
-        choices=[
-            ("deduct", Choice("Deduct it from what’s owed", "The payment never arrived, or was returned")),
-            ("keep", Choice("It’s still to be paid", "The payment arrived, and you’ll record it again correctly")),
-        ],
-        error_messages={"required": "Choose what happens to the refund"},
-    )
-
-    def __init__(self, *args, can_deduct, **kwargs):
-        super().__init__(*args, **kwargs)
-        if not can_deduct:
-            del self.fields["refund"]
 
 
 class BankFileForm(forms.Form):

@@ -109,23 +109,15 @@ def undo_payment(request, payment):
     amount = payment.amount
     closed = [side for side in (payment.payer, payment.payee) if is_deserted(side)]
     told = [f"{school} has closed, so nobody there gets an email" for school in closed]
-    refunding = Recharge.objects.refunding(payment.recharge)
-    refunds = list(refunding.unrecorded().for_listing()) if payment.amount_pence > 0 else []
-    deductible = list(refunding.deductible()) if refunds else []
-
-    def undo(form):
-        reason, deducts = form.cleaned_data["reason"], form.cleaned_data.get("refund") == "deduct"
-        return actions.undo(payment, reason=reason, deducts_refunds=deducts, by=request.user).recharge
-
     return form_page(
         request,
-        UndoForm(request.POST or None, can_deduct=bool(deductible)),
-        undo,
+        UndoForm(request.POST or None),
+        lambda form: actions.undo(payment, **form.cleaned_data, by=request.user).recharge,
         title="Undo the payment?",
         lead=f"{payment.payer} paid {payment.payee} {amount} for {payment.recharge.invoice}.",
         happens=[
             f"{payment.payer} owes {payment.payee} {amount} again",
-            *(_still_to_refund(each, can_deduct=each in deductible) for each in refunds),
+            *_refunds_that_stay(payment),
             *(told or ["Both get an email with your reason"]),
         ],
         refusal=actions.why_not_undone_by(request.user, payment),
@@ -136,6 +128,12 @@ def undo_payment(request, payment):
     )
 
 
-def _still_to_refund(refund, *, can_deduct):
-    said = f"{refund.payer} still has to refund {refund.left} for a correction (recharge {refund.reference})"
-    return f"{said}, unless you deduct it" if can_deduct else f"{said}. That isn’t deducted, so record both payments"
+def _refunds_that_stay(payment):
+    """A refund isn't set against what is owed again: the payment may only be undone to record it correctly."""
+    if payment.amount_pence < 0:
+        return []
+    return [
+        f"{each.payer} still has to refund {each.left} for a correction (recharge {each.reference}). "
+        "That isn’t deducted, so record both payments"
+        for each in Recharge.objects.refunding(payment.recharge).unrecorded().for_listing()
+    ]

@@ -105,19 +105,6 @@ def _take_off(credit, earlier):
         credit.included_in = earlier
 
 
-def deduct_refunds(recharge):
-    """Take what corrections refund off `recharge`, as if they had been issued after its payment was undone. Return the
-    pence. The caller has locked its creditor, and then the recharge."""
-    refunds = Recharge.objects.refunding(recharge).deductible().order_by("pk")
-    refunds, before = list(refunds.select_for_update(no_key=True, of=["self"])), recharge.left_pence
-    recharge.is_part_paid = recharge.payments.confirmed().exists()
-    for refund in refunds:
-        refund.cleared = []
-        _take_off(refund, recharge)
-    Recharge.objects.bulk_update([recharge, *refunds], CHANGING)
-    return before - recharge.left_pence
-
-
 def _include(small, recharge, terms):
     """Let what is left of `small` be paid with `recharge`."""
     recharge.left_pence += small.left_pence

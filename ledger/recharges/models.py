@@ -52,10 +52,6 @@ class RechargeQuerySet(ScopedQuerySet):
         original = recharge.invoice.corrects_id or recharge.invoice_id
         return self.filter(invoice__corrects=original, pk__gt=recharge.pk, left_pence__lt=0, **same_two)
 
-    def deductible(self):
-        """Those of which nothing is recorded as paid, and with which no other is settled."""
-        return self.with_paid().filter(paid_pence=0, to_confirm_pence=0, includes=None)
-
     def unpaid_invoices(self):
         """The ids of the invoices of which any of these is unpaid, by itself or as a small amount in a later recharge,
         and of the invoices that those change."""
