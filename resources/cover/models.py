@@ -390,9 +390,18 @@ class CoverRequest(Used):
 
     @property
     def can_carry_on(self):
-        """Whether either school can take back that it has ended early. Free cover ends on the word of one alone."""
+        """Whether it isn't too late to take back that it has ended early. Free cover ends on one school's word."""
         is_cut_short = bool(self.was_to_end_at) and self.was_to_end_at > timezone.now()
         return self.is_said_to_be_over or (self.is_free and is_cut_short)
+
+    def why_not_carried_on_by(self, user):
+        """Why `user` can't take back that it has ended early; empty if they can. Neither school can make the other
+        go on lending, or having, someone."""
+        if not self.can_carry_on:
+            return "This cover has already ended."
+        if self.agreed_at and self.stated_for not in self.sides_of(user):
+            return f"{self.stated_for} ended this cover, so only that school can say that it’s carrying on."
+        return ""
 
     @property
     def status(self):

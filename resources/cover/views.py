@@ -127,6 +127,7 @@ def cover_request(request, cover):
         "may_accept": any(school.pk in own for school in schools),
         "people": [] if cover.why_closed or cover.school_id not in own else SupplyPerson.objects.for_cover(cover),
         "answers_for": cover.lender and cover.answers_for(request.user),
+        "may_carry_on": not cover.why_not_carried_on_by(request.user),
         "delivery": is_asker and Email.objects.about(cover).delivery(),
         "texts": is_asker and Text.objects.about(cover).delivery(),
     }
@@ -250,6 +251,7 @@ def confirm_cover(request, cover):
 def carry_on_cover(request, cover):
     """Say that it hasn't ended early after all."""
     until = f"It goes on until {dates.moment(cover.was_to_end_at or cover.ends_at)}"
+    nobody_waits = "Nobody is waiting to hear whether this cover has ended early."
     return form_page(
         request,
         None,
@@ -259,7 +261,7 @@ def carry_on_cover(request, cover):
         happens=[until, "The hours that were entered are removed. You agree the hours once it’s over"],
         told=emails.who_is_told(cover),
         button="Yes, it’s carrying on",
-        refusal="" if cover.can_carry_on else "Nobody is waiting to hear whether this cover has ended early.",
+        refusal=cover.why_not_carried_on_by(request.user) if cover.can_carry_on else nobody_waits,
         done="The cover is carrying on.",
         back=cover,
     )

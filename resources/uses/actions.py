@@ -70,15 +70,15 @@ def state(row, *, quantity, by):
 
 @transaction.atomic
 def carry_on(cover, *, by):
-    """Say for either school that `cover` hasn't ended early after all, and tell those who heard that it had. Raises
-    ValidationError if both have agreed that, once its last day is over, and if its person is no longer free."""
+    """Say that `cover` hasn't ended early after all, and tell those who heard that it had. Raises ValidationError if
+    `why_not_carried_on_by` says so, and if its person is no longer free."""
     cover = CoverRequest.objects.locked(cover)
     if not cover.stated_for_id:
         return  # a second press
     if not cover.sides_of(by):
         raise ValidationError(TWO_SCHOOLS)
-    if not cover.can_carry_on:
-        raise ValidationError("This cover has already ended.")
+    if reason := cover.why_not_carried_on_by(by):
+        raise ValidationError(reason)
     busy = ValidationError(f"{cover.who} is now booked elsewhere on some of those days. Ask for cover again instead.")
     if cover.was_to_end_at:
         if cover.person and is_at_work(cover.person, cover.ends_at, cover.was_to_end_at):

@@ -260,10 +260,9 @@ def free_and_ended(cast, need, site_manager, now):
     return actions.state(asked, quantity=Decimal(12), by=cast.sbm)
 
 
-@pytest.mark.parametrize("who", ["sbm", "lender"])
-def test_free_cover_that_was_ended_early_carries_on(cast, free_and_ended, site_manager, now, sign_in, told, who):
+def test_free_cover_that_was_ended_early_carries_on(cast, free_and_ended, site_manager, now, sign_in, told):
     now.move_to(at(16, 9))
-    client, url = sign_in(getattr(cast, who)), page("carry_on_cover", free_and_ended)
+    client, url = sign_in(cast.sbm), page("carry_on_cover", free_and_ended)
     assert url in text(client.get(free_and_ended.get_absolute_url()))
     opened = client.get(url)
     assert "29 January" in text(opened)
@@ -288,3 +287,18 @@ def test_free_cover_does_not_carry_on_once_its_person_is_promised_elsewhere(cast
 
     with pytest.raises(ValidationError, match="is now booked elsewhere"):
         actions.carry_on(free_and_ended, by=cast.sbm)
+
+
+@pytest.mark.parametrize(("ends", "other"), [("lender", "sbm"), ("sbm", "lender")])
+def test_only_the_school_that_ended_free_cover_takes_that_back(cast, free_and_ended, sign_in, ends, other):
+    ends, other, url = getattr(cast, ends), getattr(cast, other), page("carry_on_cover", free_and_ended)
+    actions.carry_on(free_and_ended, by=cast.sbm)
+    actions.state(free_and_ended, quantity=Decimal(12), by=ends)
+
+    with pytest.raises(ValidationError, match="only that school can"):
+        actions.carry_on(free_and_ended, by=other)
+    assert url not in text(sign_in(other).get(free_and_ended.get_absolute_url()))
+    assert "only that school can" in text(sign_in(other).get(url))
+
+    actions.carry_on(free_and_ended, by=ends)
+    assert CoverRequest.objects.promised().get().ends_at == at(29, 15)
