@@ -299,13 +299,14 @@ def end_with_school(member):
     if member := ContractMember.objects.of_closed_schools().for_guard().filter(pk=member.pk).first():
         had_given_notice, closed_from = bool(member.ends_on), member.school.closes_on + DAY
         had_left = had_given_notice and member.ends_on <= closed_from
-        member.ends_on, member.closure_told_at = member.ends_on if had_left else closed_from, timezone.now()
+        if not had_left:
+            member.ends_on = closed_from
+            _record(f"took {member.school}, which has closed, out of the contract “{contract}”", contract, by=None)
         if member.starts_on < member.ends_on:
             member.save()
         else:
             member.delete()
-        if not had_left:
-            _record(f"took {member.school}, which has closed, out of the contract “{contract}”", contract, by=None)
+        contract.members.filter(school=member.school).update(closure_told_at=timezone.now())
         emails.closed(member, had_given_notice=had_given_notice)
 
 

@@ -307,3 +307,15 @@ def test_managers_hear_once_that_a_school_has_closed_which_had_come_back(cast, c
         tasks.invoice_contracts()
 
     assert sum("has closed" in line for line in news_to(cast.organiser)) == 1
+
+
+def test_managers_hear_once_that_a_school_has_closed_before_it_came_back(cast, contract, member, join, now, news_to):
+    actions.leave(member, last_day=date(2026, 11, 30), by=cast.sbm)
+    join(contract, cast.moss_bank, cast.sbm, starts_on=date(2027, 4, 1))
+    School.objects.filter(pk=cast.moss_bank.pk).update(status="closed", closes_on="2027-02-28")
+
+    for day in (1, 2):
+        now.move_to(f"2027-03-0{day}T09:00Z")
+        tasks.invoice_contracts()
+
+    assert sum("has closed" in line for line in news_to(cast.organiser)) == 1
