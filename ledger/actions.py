@@ -103,6 +103,9 @@ def redraft(invoice, *, parts, payers, file=None, by, seen=None):
     stored = {share.school: share for share in before.shares.with_answers()}
     recharges = new_recharges(before, stored.values())
     shares, paid = new_shares(invoice, parts), paid_lines(invoice, payers)
+    for share in shares:
+        if (old := stored.get(share.school)) and old.net_pence == share.net_pence:
+            share.pupils = old.pupils  # they don't explain any other amount
     before.paid_lines.all().delete()
     with constraints.checked(SharedInvoice):
         invoice.save()

@@ -41,7 +41,7 @@ def save_lines(invoice, shares, paid):
     for share in shares:
         share.invoice = invoice
     invoice.shares.exclude(school__in=[share.school for share in shares]).delete()
-    columns = ["weight", "net_pence", "vat_pence", "needs_agreement"]
+    columns = ["weight", "net_pence", "vat_pence", "needs_agreement", "pupils"]
     Share.objects.bulk_create(shares, update_conflicts=True, unique_fields=["invoice", "school"], update_fields=columns)
     PaidLine.objects.bulk_create(paid)
 

@@ -222,3 +222,12 @@ def test_why_gives_the_pupils_that_a_school_was_charged_for(cast, collect, sign_
     shown = words(sign_in(cast.member).get(share.get_absolute_url()))
 
     assert ("Pupils counted for the fee 210" in shown) if pupil_pence else ("Pupils counted" not in shown)
+
+
+def test_a_fee_that_is_changed_by_hand_is_no_longer_for_those_pupils(cast, collect):
+    invoice = collect(seen_pence=455_00).invoice
+    invoice.net_pence = 445_00
+
+    ledger.redraft(invoice, parts={cast.moss_bank: 245_00, cast.brook_lane: 200_00}, payers={}, by=cast.lead)
+
+    assert dict(invoice.shares.values_list("net_pence", "pupils")) == {245_00: None, 200_00: 100}
