@@ -1,15 +1,15 @@
-"""What ends and what stays when someone leaves a job, or a school leaves a group."""
+"""What ends and what stays when someone leaves a job, or a school closes or leaves a group."""
 
 from functools import reduce
 from operator import or_
 
-from django.db.models import Max, Q
+from django.db.models import Exists, Max, OuterRef, Q
 from django.utils import timezone
 
 from clusters import members
-from clusters.models import Group, Membership, Post, Succession
+from clusters.models import Group, Membership, Post, School, Succession
 from clusters.permissions.scope import PARTS
-from clusters.permissions.table import GOVERNORS, Permission
+from clusters.permissions.table import GOVERNORS, GROUP_JOBS, Permission
 
 SEATS_GOVERNORS = Q(group__seats__overlap=GOVERNORS)
 
@@ -81,6 +81,50 @@ def offices_in_groups_of_council(post):
     """The jobs that the person of `post`, a job at a council, has in its groups. They don't end with it."""
     offices = _other_jobs(post).staying().filter(group__authority=post.authority_id)
     return offices.for_guard().order_by("group__name", "pk")
+
+
+def offices_after_closures():
+    """The jobs in groups about which to ask `closed_school_of`: those of people who were at a school that has closed
+    and didn't simply move across, and those whose people were warned."""
+    same = Post.objects.not_ended().accepted().filter(user=OuterRef("user"), job=OuterRef("job"))
+    moved = same.filter(school__predecessions__predecessor=OuterRef("school"))
+    jobs = Post.objects.accepted().filter(~Exists(moved), school__in=_ended_by_closure().values("school"))
+    offices = Post.objects.current().filter(job__in=GROUP_JOBS)
+    return offices.filter(Q(user__in=jobs.values("user")) | Q(lapses_on__isnull=False))
+
+
+def closed_school_of(office):
+    """The school that has closed and by which alone the person of `office`, a job in a group, was in that group. None
+    if they carry on or may yet, and if they got `office` after it closed."""
+    group, posts = office.group, office.user.posts.not_called_off()
+    if not set(group.seats) & set(GOVERNORS):
+        posts = posts.exclude(job__in=GOVERNORS)
+    ended = _ended_by_closure().filter(group__in=members.drawn_on_by(group), school__in=posts.values("school"))
+    if Succession.objects.undecided().filter(predecessor__in=ended.values("school")).exists():
+        return None
+    for membership in ended.filter(ends_on__gt=office.starts_on).select_related("school").order_by("pk"):
+        until_then = posts.exclude(ends_on__lt=membership.ends_on)
+        job = until_then.accepted().filter(school=membership.school).first()
+        if job and not _carries_on(job, group, until_then):
+            return membership.school
+    return None
+
+
+def _ended_by_closure():
+    closed = Membership.objects.filter(ended_with_school=True, school__status=School.Status.CLOSED)
+    return closed.filter(ends_on__lte=timezone.localdate(), school__closes_on__lt=timezone.localdate())
+
+
+def _carries_on(job, group, posts):
+    """Whether the person of `job` is still in `group` by another job, or one of their `posts` took them to a school
+    that follows, or is an invitation to one of those or of the group's schools."""
+    if not groups_left_with(job).filter(pk=group.pk).exists() or other_jobs_end_on(group, job):
+        return True
+    invited_to = posts.not_expired().values("school")
+    if Membership.objects.not_ended().filter(group__in=members.drawn_on_by(group), school__in=invited_to).exists():
+        return True
+    elsewhere = (posts.accepted() | posts.not_expired()).filter(school__isnull=False).exclude(school=job.school_id)
+    return job.school_id in Succession.objects.former_schools(list(elsewhere.values_list("school", flat=True)))
 
 
 def seats_lost_with(post):

@@ -13,6 +13,7 @@ app.autodiscover_tasks()
 app.conf.beat_schedule = {
     # At night, and in UTC: where clocks change, a crontab skips the repeated hour in October.
     "config-reconcile": {"task": "config.tasks.reconcile", "schedule": crontab(hour=3, minute=0)},
+    "config-closures": {"task": "config.tasks.end_roles_after_closures", "schedule": 21600},
     "config-reorganise": {"task": "config.tasks.reorganise", "schedule": 60},
     "accounts-sessions": {"task": "accounts.tasks.forget_ended_sessions", "schedule": 21600},
     "clusters-closed": {"task": "clusters.tasks.empty_closed_schools", "schedule": 3600},

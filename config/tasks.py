@@ -2,10 +2,12 @@
 
 from celery import shared_task
 
+from clusters.leaving import offices_after_closures
 from clusters.models import Reorganisation
 from common import tasks
 from config import notices
 from config.reconcile import STEPS, run_step
+from home.leaving.actions import end_after_closure
 from home.reorganising.actions import take_effect
 
 
@@ -24,3 +26,9 @@ def reconcile(step=0, found=0):
 def reorganise():
     """At midnight, give the schools and groups of an authority to those that take them over."""
     tasks.for_each(Reorganisation.objects.due().for_guard(), take_effect)
+
+
+@shared_task(expires=3600)
+def end_roles_after_closures(after=0):
+    """End the roles in groups of people whose school has closed, after a warning."""
+    tasks.in_batches(offices_after_closures(), end_after_closure, task=end_roles_after_closures, after=after)

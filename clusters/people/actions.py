@@ -191,7 +191,8 @@ def withdraw(post, *, by):
     post = _withdrawn(post)
     _record(f"withdrew the invitation of {post.holder} to be {post.title}", post, by=by)
     if post.replaces:
-        emails.handed_over(post, f"{by} withdrew the offer to {post.user} to become {post.title}", by=by)
+        line = f"{by or 'The portal'} withdrew the offer to {post.user} to become {post.title}"
+        emails.handed_over(post, line, by=by)
 
 
 @transaction.atomic

@@ -1,5 +1,6 @@
 """Who is told what about posts."""
 
+from datetime import timedelta
 from itertools import chain
 from urllib.parse import urlencode
 
@@ -114,6 +115,28 @@ def ended(post, *, is_called_off=False, by):
         heading = f"You won’t be {post.title}"
     said = {"post": post, "heading": heading, "is_called_off": is_called_off, "role": members.job_title_of(by)}
     outbox.send("clusters/people/emails/ended", to=[post.user], about=post, by=by, **said)
+
+
+def lapses(office, school):
+    """The person of `office` and those who look after its group hear that it will end, because `school` has closed."""
+    last_day = office.lapses_on - timedelta(days=1)
+    said = {"office": office, "school": school, "last_day": last_day}
+    outbox.send("clusters/people/emails/lapses", to=[office.user], about=office, **said)
+    line = f"{school} has closed, so {office.user}’s last day as {office.job_in_text} is {dates.day(last_day)}"
+    _tell_who_looks_after(f"{line}, unless they take up a role at one of the group’s schools", office, by=None)
+
+
+def ended_with_job(office, *, because, by):
+    """Those who look after the group hear that `office` is over."""
+    line = f"{office.user} is no longer {office.job_in_text}, because {because}"
+    if office.job == Job.ORGANISER and not members.organisers(office.group):
+        line += ". The group has no organiser: please invite one"
+    _tell_who_looks_after(line, office, by=by)
+
+
+def _tell_who_looks_after(line, office, *, by):
+    to = {*members.officers_of(office.group.authority), *members.organisers(office.group)} - {office.user}
+    outbox.tell(line, to=to, about=office.group, must_act=True, by=by)
 
 
 def successor_suggested(post, name, email, *, by):

@@ -264,6 +264,9 @@ class Post(Dated, models.Model):
     ends_on = models.DateField(null=True, blank=True)
     term_told_on = models.DateField(null=True, blank=True, editable=False)
     notice_at = models.DateTimeField("resigned or removed at", null=True, blank=True, editable=False)
+    lapses_on = models.DateField(
+        null=True, blank=True, editable=False, help_text="When it ends because its person’s school has closed"
+    )
     interests_asked_on = models.DateField(null=True, blank=True, editable=False)
     category = models.CharField(
         "type of governor", max_length=15, choices=Category, blank=True, default="", db_default=""

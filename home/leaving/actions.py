@@ -7,6 +7,7 @@ from clusters import leaving, members
 from clusters.models import Group, Post
 from clusters.people import actions as people
 from clusters.people import emails
+from clusters.periods import TIME_TO_ACCEPT
 from clusters.permissions.table import Job, Permission
 from meetings.followups import actions as followups
 from meetings.invited import who_runs
@@ -71,6 +72,27 @@ def end(post, *, leaves_nobody=False, by):
     people.end(post, leaves_nobody=leaves_nobody, by=by)
     if post.group_id and post.user not in members.who_is_told(post.group):
         minutes.release(post.user, post.group, since=timezone.localdate())
+
+
+@transaction.atomic
+def end_after_closure(office):
+    """Warn that `office`, a job in a group, will end because its person's school has closed, and end it four weeks
+    later. If the register was wrong, or they have a new school by then, it goes on. A second run does nothing."""
+    group = Group.objects.locked().get(pk=office.group_id)
+    office, today = Post.objects.locked(office), timezone.localdate()
+    if not office.is_held:
+        return
+    school = None if group.is_closed else leaving.closed_school_of(office)
+    if not school:
+        Post.objects.filter(pk=office.pk).exclude(lapses_on=None).update(lapses_on=None)
+    elif not office.lapses_on:
+        office.lapses_on = today + TIME_TO_ACCEPT
+        office.save(update_fields=["lapses_on"])
+        if not office.is_given_up_by(office.lapses_on):
+            emails.lapses(office, school)
+    elif office.lapses_on <= today:
+        end(office, leaves_nobody=True, by=None)
+        emails.ended_with_job(office, because=f"{school} has closed", by=None)
 
 
 @transaction.atomic
