@@ -15,14 +15,17 @@ SEATS_GOVERNORS = Q(group__seats__overlap=GOVERNORS)
 
 
 def groups_left_with(post):
-    """The groups in which the person of `post`, a job at a school, is by that job alone, and not also by one at another
-    school or at the groups' council. What they do in groups of other schools doesn't concern this one. Jobs that
-    they are leaving too don't count, and a governor's or clerk's counts only in groups that governors sit in."""
+    """The groups in which the person of `post`, a job at a school or a council, is by that job alone, and not also by
+    another at a school or at the groups' council. What they do in groups of other schools doesn't concern this one.
+    Jobs that they are leaving too don't count, and a governor's or clerk's only in groups that governors sit in."""
     others = _other_jobs(post).staying()
     schools, councils = others.filter(school__isnull=False), others.filter(authority__isnull=False)
     by_this = _memberships_by(Post.objects.filter(pk=post.pk)).values("group")
     by_others = _memberships_by(schools).not_ended().values("group")
-    left = Group.objects.any_of(Q(pk__in=by_this), Q(managed_by__in=by_this))
+    if post.authority_id:
+        left = Group.objects.filter(authority=post.authority_id)
+    else:
+        left = Group.objects.any_of(Q(pk__in=by_this), Q(managed_by__in=by_this))
     left = left.exclude(pk__in=by_others).exclude(managed_by__in=by_others, kind__in=PARTS)
     return left.exclude(authority__in=councils.values("authority"))
 
@@ -33,18 +36,20 @@ def gone_from(group, post):
 
 
 def end_of_offer(offer):
-    """The `ends_on` that the `offer` of a post in a group gets if its person is leaving the group's schools, or has
-    left them since it was made. None if they stay, and if the post is meant for after they have left."""
+    """(the `ends_on` that the `offer` of a post in a group gets, "your school" or "the council") if its person is
+    leaving the group's schools or council, or has left since it was made. (None, "") if they stay, and if the post is
+    meant for after they have left."""
     offered_on = timezone.localdate(offer.offered_at)
     inside = Membership.objects.filter(group__in=members.drawn_on_by(offer.group)).exclude(ends_on__lte=offered_on)
-    jobs = offer.user.posts.accepted().filter(school__in=inside.values("school"), notice_at__isnull=False)
+    is_near = Q(school__in=inside.values("school")) | Q(authority=offer.group.authority_id)
+    jobs = offer.user.posts.accepted().filter(is_near, notice_at__isnull=False)
     days = []
     for job in jobs.filter(Q(ends_on__gt=offered_on) | Q(notice_at__gt=offer.offered_at)):
         if not offer.replaces_id and job.notice_at <= offer.offered_at and job.ends_on <= offer.starts_on:
             continue  # offered for afterwards
         if groups_left_with(job).filter(pk=offer.group_id).exists():
-            days.append(gone_from(offer.group, job))
-    return max(days, default=None)
+            days.append((gone_from(offer.group, job), "your school" if job.school_id else "the council"))
+    return max(days, default=(None, ""))
 
 
 def other_jobs_end_on(group, post):
@@ -66,7 +71,7 @@ def _other_jobs(post):
 
 
 def offices_that_end_with(post):
-    """The jobs in groups that the person of `post` has only because of that job at a school."""
+    """The jobs in groups that the person of `post` has only because of that job at a school or a council."""
     offices = Post.objects.not_ended().accepted().filter(user=post.user_id, group__in=groups_left_with(post))
     return offices.for_guard().order_by("group__name", "pk")
 
@@ -78,7 +83,7 @@ def offices_in_groups_of_school(post):
 
 
 def offices_in_groups_of_council(post):
-    """The jobs that the person of `post`, a job at a council, has in its groups. They don't end with it."""
+    """The jobs that the person of `post`, a job at a council, has in its groups, and isn't leaving."""
     offices = _other_jobs(post).staying().filter(group__authority=post.authority_id)
     return offices.for_guard().order_by("group__name", "pk")
 

@@ -273,11 +273,11 @@ def answer_post(request, post):
 
 def _ends_with_job(offer):
     """A warning if the `offer` of a post in a group would end with a job that its person is leaving."""
-    ends_on = leaving.end_of_offer(offer) if offer.group_id and not offer.problem else None
+    ends_on, place = leaving.end_of_offer(offer) if offer.group_id and not offer.problem else (None, "")
     if not ends_on:
         return []
     return [
-        f"This role ends with your job at your school, on {dates.day(ends_on - timedelta(days=1))}. "
+        f"This role ends with your job at {place}, on {dates.day(ends_on - timedelta(days=1))}. "
         "If you’re moving to another school in the group, accept that invitation first."
     ]
 

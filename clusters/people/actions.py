@@ -165,12 +165,12 @@ def accept(post, *, by):
 def _end_with_school_job(post):
     """Let `post`, in a group, end when its person leaves the group's schools, as if they had accepted it before
     giving notice. Returns whether that shortens it. Raises ValidationError if no day would be left."""
-    gone = leaving.end_of_offer(post)
+    gone, place = leaving.end_of_offer(post)
     if not gone or (post.ends_on and post.ends_on <= gone):
         return False
     if gone <= max(post.starts_on, timezone.localdate()):
         raise ValidationError(
-            f"This invitation ends with your job at your school. After that, {post.group} can invite you again."
+            f"This invitation ends with your job at {place}. After that, {post.group} can invite you again."
         )
     post.ends_on, post.term_told_on, post.notice_at = gone, gone, timezone.now()
     return True
@@ -267,12 +267,14 @@ def end(post, *, ends_on=None, leaves_nobody=False, by):
 
 @transaction.atomic
 def leave(post, *, successors, ends_on=None, note=None, by):
-    """End `post` at a school, as `end` does, and what its person does in groups because of it: from the same day, or
+    """End `post` at a school or council, as `end` does, and what its person does in groups because of it: that day, or
     from when they leave their last school in the group. Whoever leaves before a conversion doesn't move across.
 
     `successors` is {post in a group: who is asked to take it over}; `note` is for the next person at the school. Nobody
     loses a day over an answer: until someone accepts, the group's other organisers and the governance officers look
     after it."""
+    if post.authority_id:
+        LocalAuthority.objects.select_for_update(no_key=True).get(pk=post.authority_id)
     list(Group.objects.locked().filter(pk__in=post.user.posts.not_ended().values("group")).order_by("pk"))
     tomorrow = timezone.localdate() + timedelta(days=1)  # whoever leaves today has worked today
     for each in Post.objects.that_follow(post).filter(starts_on__gt=max(ends_on or tomorrow, tomorrow)):

@@ -201,6 +201,8 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
     def that_follow(self, post):
         """The same job of the same person, still to begin, at the schools that are confirmed to follow that of `post`.
         What a school that is open already has given them from before the old one closes is no part of the move."""
+        if not post.school_id:
+            return self.none()
         today, links = timezone.localdate(), post.school.successions.confirmed().values("successor")
         moves = Q(school__opened_on__gt=today) | Q(starts_on__gt=post.school.closes_on or today)
         return self.not_ended().filter(moves, school__in=links, user=post.user_id, job=post.job, starts_on__gt=today)

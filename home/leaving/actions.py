@@ -69,9 +69,28 @@ def _ask_for_new_owner(followup, post, *, by):
 @transaction.atomic
 def end(post, *, leaves_nobody=False, by):
     """End `post` in a group or at a council today. Whoever is then out of the group no longer takes its notes."""
+    if post.authority_id and post.accepted_at:
+        _leave_council(post, by=by)
+        return
     people.end(post, leaves_nobody=leaves_nobody, by=by)
-    if post.group_id and post.user not in members.who_is_told(post.group):
-        minutes.release(post.user, post.group, since=timezone.localdate())
+    if post.group_id:
+        _release_minutes(post)
+
+
+def _leave_council(post, *, by):
+    """End `post`, and what its person does in the council's groups because of it."""
+    offices = list(leaving.offices_that_end_with(post))
+    people.leave(post, successors={}, by=by)
+    for office in offices:
+        office.refresh_from_db(fields=["ends_on"])
+        if office.is_over:
+            _release_minutes(office)
+            emails.ended_with_job(office, because="their role at the council has ended", by=by)
+
+
+def _release_minutes(office):
+    if office.user not in members.who_is_told(office.group):
+        minutes.release(office.user, office.group, since=timezone.localdate())
 
 
 @transaction.atomic

@@ -130,9 +130,7 @@ def _ending(post, *, by):
     last = ["Replies, recharges, bookings and places on courses pass to the school’s leaders"] if post.school_id else []
     if post.school_id and post.user != by:
         last.append("If they leave open actions that aren’t listed here, we ask the group’s organisers to pass them on")
-    last += _other_roles(post, by=by) if post.school_id else []
-    offices = leaving.offices_in_groups_of_council(post) if post.authority_id else []
-    last += [f"The role as {each.title} continues until it’s ended there" for each in offices]
+    last += [] if post.group_id else _other_roles(post, by=by)
     if post.job in (Job.HEAD, Job.CHAIR_OF_GOVERNORS):
         last.append("If the last day is within 4 weeks, any open invitations sent in this role are withdrawn")
     if post.job == Job.OFFICER:
@@ -172,16 +170,21 @@ def _who_follows(post):
 
 
 def _other_roles(post, *, by):
-    """What becomes of the person's other roles at the school of `post` and in its groups, if `by` may see them."""
+    """What becomes of the person's other roles at the school of `post` and in its or its council's groups, if `by` may
+    see them."""
     ending = leaving.offices_that_end_with(post)
-    others = [*Post.objects.at_same_school(post).order_by("pk"), *leaving.offices_in_groups_of_school(post)]
+    if post.authority_id:
+        others = leaving.offices_in_groups_of_council(post)
+    else:
+        others = [*Post.objects.at_same_school(post).order_by("pk"), *leaving.offices_in_groups_of_school(post)]
     for each in dict.fromkeys([*ending, *others]):
         if not by.has_perm(Permission.POST_VIEW, each):
             continue
         if each not in ending:
             yield f"The role as {each.title} continues"
         elif leaving.other_jobs_end_on(each.group, post):
-            yield f"The role as {each.title} ends later, with the job at another school in the group"
+            school = "another school" if post.school_id else "a school"
+            yield f"The role as {each.title} ends later, with the job at {school} in the group"
         else:
             yield f"The role as {each.title} ends too"
 

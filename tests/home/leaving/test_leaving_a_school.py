@@ -287,11 +287,11 @@ def test_inviting_the_next_head_teacher_without_a_name_reveals_none(cast, sign_i
         assert (cast.outsider.email in shown, cast.outsider.name in shown) == (True, False)
 
 
-def test_whoever_removes_an_officer_reads_which_roles_in_groups_continue(cast, sign_in):
+def test_whoever_removes_an_officer_reads_which_roles_in_groups_end(cast, sign_in):
     colleague = factories.person()
     factories.post(colleague, cast.ashworth, Job.OFFICER)
     factories.post(cast.officer, cast.cluster, Job.ORGANISER)
 
     page = sign_in(colleague).get(reverse("end_post", args=[cast.officer.posts.get(authority=cast.ashworth).pk]))
 
-    assert "The role as organiser of North cluster continues" in text(page)
+    assert "The role as organiser of North cluster ends too" in text(page)
