@@ -67,7 +67,17 @@ def _memberships_by(posts):
 
 
 def _other_jobs(post):
-    return Post.objects.not_ended().accepted().filter(user=post.user_id).exclude(pk=post.pk)
+    others = Post.objects.not_ended().accepted().filter(user=post.user_id).exclude(pk=post.pk)
+    return others.exclude(pk__in=next_terms(post))
+
+
+def next_terms(post):
+    """The later terms of office that were entered as posts of their own, and end with `post`. Once its person has
+    resigned or been removed, any that is left was offered afterwards, and stands."""
+    if not post.has_term or post.notice_at:
+        return Post.objects.none()
+    same = Post.objects.not_ended().filter(user=post.user_id, school=post.school_id, job=post.job)
+    return same.to_come().filter(starts_on__gt=post.starts_on).order_by("starts_on")
 
 
 def offices_that_end_with(post):

@@ -277,7 +277,8 @@ def leave(post, *, successors, ends_on=None, note=None, by):
         LocalAuthority.objects.select_for_update(no_key=True).get(pk=post.authority_id)
     list(Group.objects.locked().filter(pk__in=post.user.posts.not_ended().values("group")).order_by("pk"))
     tomorrow = timezone.localdate() + timedelta(days=1)  # whoever leaves today has worked today
-    for each in Post.objects.that_follow(post).filter(starts_on__gt=max(ends_on or tomorrow, tomorrow)):
+    moves = Post.objects.that_follow(post).filter(starts_on__gt=max(ends_on or tomorrow, tomorrow))
+    for each in [*leaving.next_terms(post), *moves]:
         end(each, by=by)
     offices = list(leaving.offices_that_end_with(post))
     is_saved = ends_on and ends_on > timezone.localdate() and Post.objects.locked(post).ends_on == ends_on

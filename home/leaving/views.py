@@ -130,6 +130,7 @@ def _ending(post, *, by):
     last = ["Replies, recharges, bookings and places on courses pass to the school’s leaders"] if post.school_id else []
     if post.school_id and post.user != by:
         last.append("If they leave open actions that aren’t listed here, we ask the group’s organisers to pass them on")
+    last += [f"The next term, from {dates.day(each.starts_on)}, won’t begin" for each in leaving.next_terms(post)]
     last += [] if post.group_id else _other_roles(post, by=by)
     if post.job in (Job.HEAD, Job.CHAIR_OF_GOVERNORS):
         last.append("If the last day is within 4 weeks, any open invitations sent in this role are withdrawn")
@@ -176,7 +177,8 @@ def _other_roles(post, *, by):
     if post.authority_id:
         others = leaving.offices_in_groups_of_council(post)
     else:
-        others = [*Post.objects.at_same_school(post).order_by("pk"), *leaving.offices_in_groups_of_school(post)]
+        here = Post.objects.at_same_school(post).exclude(pk__in=leaving.next_terms(post)).order_by("pk")
+        others = [*here, *leaving.offices_in_groups_of_school(post)]
     for each in dict.fromkeys([*ending, *others]):
         if not by.has_perm(Permission.POST_VIEW, each):
             continue

@@ -1,0 +1,53 @@
+"""A governor whose next term of office was entered as a second role."""
+
+from datetime import date
+
+import pytest
+from django.urls import reverse
+
+from clusters.models import Post
+from clusters.permissions.table import Job
+from tests import factories
+from tests.pages import day_in, press, submit, words
+
+RENEWED_ON = date(2027, 1, 1)
+
+
+@pytest.fixture
+def first(cast):
+    cast.governor.posts.update(ends_on=RENEWED_ON)
+    return cast.governor.posts.get()
+
+
+@pytest.mark.parametrize("answer", [{}, {"accepted_at": None}])
+@pytest.mark.parametrize("last_on", [date(2026, 11, 23), date(2026, 12, 31)])
+def test_removing_a_governor_ends_their_next_term_too(cast, first, sign_in, answer, last_on):
+    second = factories.post(cast.governor, cast.moss_bank, Job.GOVERNOR, RENEWED_ON, **answer)
+    office, client = factories.post(cast.governor, cast.governors, Job.CHAIR), sign_in(cast.officer)
+    opened = client.get(reverse("end_post", args=[first.pk]))
+
+    press(client, opened, **day_in("last_on", last_on))
+
+    assert Post.objects.get(pk=second.pk).is_over
+    assert Post.objects.get(pk=office.pk).ends_on == Post.objects.get(pk=first.pk).ends_on
+    assert "The next term, from Friday 1 January 2027, won’t begin" in words(opened)
+    assert "The role as chair of North governors ends too" in words(opened)
+    assert "continues" not in words(opened)
+
+
+def test_calling_off_the_next_term_leaves_the_present_one(cast, first, sign_in):
+    second = factories.post(cast.governor, cast.moss_bank, Job.GOVERNOR, RENEWED_ON)
+
+    submit(sign_in(cast.officer), "end_post", second.pk)
+
+    assert list(cast.governor.posts.not_ended()) == [first]
+
+
+def test_a_term_that_was_offered_after_someone_resigned_stands(cast, first, sign_in):
+    client = sign_in(cast.officer)
+    submit(client, "end_post", first.pk, **day_in("last_on", date(2026, 12, 18)))
+    second = factories.post(cast.governor, cast.moss_bank, Job.GOVERNOR, RENEWED_ON)
+
+    submit(client, "end_post", first.pk, **day_in("last_on", date(2026, 11, 23)))
+
+    assert list(cast.governor.posts.not_ended()) == [second]
