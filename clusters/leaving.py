@@ -1,5 +1,6 @@
 """What ends and what stays when someone leaves a job, or a school closes or leaves a group."""
 
+from datetime import date
 from functools import reduce
 from operator import or_
 
@@ -9,7 +10,8 @@ from django.utils import timezone
 from clusters import members
 from clusters.models import Group, Membership, Post, School, Succession
 from clusters.permissions.scope import PARTS
-from clusters.permissions.table import GOVERNORS, GROUP_JOBS, Permission
+from clusters.permissions.table import GOVERNORS, GROUP_JOBS, Job, Permission
+from common import dates
 
 SEATS_GOVERNORS = Q(group__seats__overlap=GOVERNORS)
 
@@ -140,6 +142,21 @@ def _carries_on(job, group, posts):
         return True
     elsewhere = (posts.accepted() | posts.not_expired()).filter(school__isnull=False).exclude(school=job.school_id)
     return job.school_id in Succession.objects.former_schools(list(elsewhere.values_list("school", flat=True)))
+
+
+def why_organiser_is_needed(post):
+    """Says so if ending `post` today leaves its group without an organiser, now or once the others have left."""
+    if post.job != Job.ORGANISER or not post.accepted_at or post.is_over:
+        return ""
+    nobody_from = today = timezone.localdate()
+    for other in Post.objects.not_ended().accepted().beside(post):
+        if other.starts_on <= nobody_from:
+            nobody_from = max(nobody_from, other.ends_on or date.max)
+    if nobody_from == today:
+        return f"{post.user} is the last organiser of {post.group}."
+    if post.is_held and nobody_from < (post.ends_on or date.max):
+        return f"Without {post.user}, {post.group} would have no organiser from {dates.day(nobody_from)}."
+    return ""
 
 
 def seats_lost_with(post):

@@ -240,7 +240,7 @@ def end(post, *, ends_on=None, leaves_nobody=False, by):
     """End `post`: `ends_on` (today) is the first day on which the person no longer has the job, and they are told.
 
     One that was not accepted is withdrawn instead. Raises ValidationError if it ended, or ends by that day, already;
-    and for the last organiser of a group, unless `leaves_nobody` says that an officer means it."""
+    and if its group would have no organiser, unless `leaves_nobody` says that an officer means it."""
     # So that of two last organisers or officers only one can leave.
     if post.group_id:
         Group.objects.locked().get(pk=post.group_id)
@@ -255,9 +255,9 @@ def end(post, *, ends_on=None, leaves_nobody=False, by):
         raise ValidationError(already_ended(post))
     if post.job == Job.OFFICER and list(members.officers_of(post.authority)) == [post.user]:
         raise ValidationError(f"{post.user} is the last governance officer. Invite another one first.")
-    if is_last_organiser(post) and not leaves_nobody:
+    if (needed := leaving.why_organiser_is_needed(post)) and not leaves_nobody:
         raise ValidationError(
-            f"{post.user} is the last organiser of {post.group}. Hand over, or appoint another organiser first. "
+            f"{needed} Hand over, or appoint another organiser first. "
             "Only a governance officer can leave the group without one."
         )
     is_called_off = post.is_to_come and ends_on == post.starts_on
@@ -343,13 +343,6 @@ def _begin_earlier(post, day, *, by):
         post.starts_on = day
         post.save(update_fields=["starts_on"])
         emails.begins_earlier(post, by=by)
-
-
-def is_last_organiser(post):
-    """Whether nobody would organise the group without `post`."""
-    if post.job != Job.ORGANISER or not post.accepted_at or post.is_over:
-        return False
-    return not members.organisers(post.group).exclude(pk=post.user_id).exists()
 
 
 def is_overtaken(post):

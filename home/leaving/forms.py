@@ -21,12 +21,13 @@ CHOSEN_FROM_MEMBERS = {Job.CHAIR, Job.VICE_CHAIR, Job.ORGANISER}
 
 
 class EndForm(forms.Form):
-    """Whether a group may be left without an organiser."""
+    """Whether a group may be left without an organiser. `leaves_nobody` says why it would be, if it would."""
 
     leaves_nobody = forms.BooleanField(label="Leave the group without an organiser")
 
     def __init__(self, *args, leaves_nobody, **kwargs):
         super().__init__(*args, **kwargs)
+        self.fields["leaves_nobody"].help_text = leaves_nobody
         if not leaves_nobody:
             del self.fields["leaves_nobody"]
 

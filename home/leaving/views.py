@@ -31,13 +31,13 @@ def end_post(request, post):
         raise PermissionDenied
     if post.accepted_at and post.school_id:
         return _leave(request, post)
-    is_last, is_officer = people.is_last_organiser(post), request.user.has_perm(Permission.AREA_RUN, post)
+    needed, is_officer = leaving.why_organiser_is_needed(post), request.user.has_perm(Permission.AREA_RUN, post)
     refusal = f"This ended on {dates.day(post.ends_on)}." if post.is_over else ""
-    if is_last and not is_officer:
-        refusal = _how_to_replace(post, by=request.user)
+    if needed and not is_officer:
+        refusal = _how_to_replace(post, needed, by=request.user)
     return form_page(
         request,
-        EndForm(request.POST or None, leaves_nobody=is_last and is_officer),
+        EndForm(request.POST or None, leaves_nobody=needed if is_officer else ""),
         lambda form: actions.end(post, **form.cleaned_data, by=request.user),
         refusal=refusal,
         stops=True,
@@ -206,14 +206,13 @@ def _withdrawing(post):
     }
 
 
-def _how_to_replace(post, *, by):
-    """What to do first where a group would lose its last organiser, with links."""
+def _how_to_replace(post, why, *, by):
+    """`why` a group can't do without the organiser of `post`, and what to do first, with links."""
     ways = [(reverse("clusters:invite_to_group", args=[post.group.slug]), "appoint another organiser")]
     if by == post.user:
         ways.insert(0, (reverse("clusters:hand_over", args=[post.pk]), "hand over"))
     return format_html(
-        "{} is the last organiser of {}. First {}. Only a governance officer can leave the group without one.",
-        post.holder,
-        post.group,
+        "{} First {}. Only a governance officer can leave the group without one.",
+        why,
         format_html_join(" or ", '<a href="{}">{}</a>', ways),
     )
