@@ -203,14 +203,9 @@ def send_again(email):
     queued = Email.objects.failed().filter(pk=email.pk, sent_at=None).exclude(recipient__is_active=False)
     again = {"state": Email.State.QUEUED, "next_try_at": timezone.now(), "last_error": ""}
     again |= {"attempts": 0, "unconfirmed_attempts": 0}
-    if _has_left_since(email) or _has_dead_links(email) or not queued.update(**again):
+    if _has_left_since(email) or email.has_dead_links or not queued.update(**again):
         raise ValidationError(f"The email to {email.reader} can’t be sent again. Please contact them.")
     transaction.on_commit(lambda: tasks.soon(deliver))
-
-
-def _has_dead_links(email):
-    has_new_address = email.recipient and email.recipient.email != email.address
-    return has_new_address and rendering.without_secrets(email.body) != email.body
 
 
 def _has_left_since(email):

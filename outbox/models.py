@@ -128,6 +128,12 @@ class Email(Outgoing):
         return self.last_error == DISTRUSTED
 
     @property
+    def has_dead_links(self):
+        """Whether it has links that were signed for an address that its reader no longer has. Needs `recipient`."""
+        has_new_address = bool(self.recipient) and self.recipient.email != self.address
+        return has_new_address and rendering.without_secrets(self.body) != self.body
+
+    @property
     def can_be_refused(self):
         return self.template == SUMMARY
 

@@ -71,7 +71,16 @@ def subject_and_body(name, context):
 
 def without_secrets(body):
     """The Markdown `body` without links that let in whoever has them."""
-    return LINK.sub(lambda link: link[1] if SECRET.search(link[2].replace("\\", "")) else link[0], body)
+    return LINK.sub(lambda link: link[1] if _is_secret(link) else link[0], body)
+
+
+def with_secrets_leading_to(url, body):
+    """The Markdown `body`, in which the links that let someone in lead to `url` instead."""
+    return LINK.sub(lambda link: f"[{link[1]}]({url})" if _is_secret(link) else link[0], body)
+
+
+def _is_secret(link):
+    return SECRET.search(link[2].replace("\\", ""))
 
 
 def text_of(body):

@@ -5,6 +5,7 @@ from datetime import timedelta
 
 import pytest
 from allauth.account.models import EmailAddress
+from django.core import mail
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
@@ -75,6 +76,18 @@ def test_meetings_ahead_invite_the_new_address_once(cast, meeting, support_corre
     again = Email.objects.about(meeting).get(address=NEW)
     assert again.attachments
     assert Client().get(re.search(r"/answer/[^\s/]+/", text_of(again.body))[0]).status_code == 200
+
+
+@pytest.mark.parametrize("by", ["themselves", "support"])
+def test_an_email_that_was_waiting_has_no_link_that_no_longer_works(cast, meeting, support_corrects, by):
+    (changes_address if by == "themselves" else support_corrects)(cast.member)
+
+    deliver()
+
+    (sent,) = [each for each in mail.outbox if each.to == [NEW] and "Heads" in each.subject]
+    assert "/answer/" not in sent.body + sent.alternatives[0].content
+    assert "Your email address has changed since we wrote this" in sent.body
+    assert meeting.get_absolute_url() in sent.body
 
 
 def test_nobody_is_told_to_invite_again_someone_who_has_an_account(cast, meeting, sign_in, emails_to):
