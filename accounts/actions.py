@@ -114,6 +114,18 @@ def correct_address(user, email):
 
 
 @transaction.atomic
+def free_address(email):
+    """Take `email` from a person who never joined and is no longer invited to anything, so that whoever reads that
+    mailbox can have it. Returns whether it did."""
+    user = User.objects.select_for_update(no_key=True).filter(email=email, joined_at=None).first()
+    if not user or user.invitations.open() or user.posts.not_ended() or user.grants_received.not_ended():
+        return False
+    user.email = f"{user.pk}@freed.invalid"
+    user.save(update_fields=["email"])
+    return True
+
+
+@transaction.atomic
 def give_up_address(user, address, *, session_key=None):
     """Disconnect the organisations' accounts that have `address`, which `user` no longer has: one such as head@ may
     pass to their successor. If the organisation only renamed it, their next sign-in there connects it again.

@@ -1,14 +1,14 @@
 """What people say about themselves: on joining, and later on their account page."""
 
 from allauth.account.adapter import get_adapter
-from allauth.account.forms import RequestLoginCodeForm, ResetPasswordForm
+from allauth.account.forms import ConfirmEmailVerificationCodeForm, RequestLoginCodeForm, ResetPasswordForm
 from allauth.mfa.totp.forms import ActivateTOTPForm
 from allauth.mfa.webauthn.forms import AddWebAuthnForm
 from allauth.socialaccount import forms as social_forms
 from django import forms
 from django.contrib.auth.password_validation import validate_password
 
-from accounts import attempts
+from accounts import actions, attempts
 from accounts.models import User
 from accounts.organisations import addresses_at
 from common.forms import OWN_NAME
@@ -116,6 +116,19 @@ class CodeForm(LimitedEmails, RequestLoginCodeForm):
 
 class ResetForm(LimitedEmails, ResetPasswordForm):
     """Asks for a link to choose another password."""
+
+
+class NewAddressCodeForm(ConfirmEmailVerificationCodeForm):
+    """The code that was sent to someone's new address."""
+
+    def clean_code(self):
+        """An old invitation doesn't keep the address taken. allauth only says that it's taken if the code is right."""
+        try:
+            return super().clean_code()
+        except forms.ValidationError as error:
+            if error.code == "email_taken" and actions.free_address(self.email):
+                return self.cleaned_data["code"]
+            raise
 
 
 class DisconnectForm(social_forms.DisconnectForm):

@@ -302,7 +302,11 @@ ACCOUNT_EMAIL_SUBJECT_PREFIX = ""
 ACCOUNT_LOGIN_BY_CODE_TIMEOUT = 10 * 60
 PASSWORD_RESET_TIMEOUT = 24 * 60 * 60
 ACCOUNT_REAUTHENTICATION_REQUIRED = True
-ACCOUNT_FORMS = {"request_login_code": "accounts.forms.CodeForm", "reset_password": "accounts.forms.ResetForm"}
+ACCOUNT_FORMS = {
+    "request_login_code": "accounts.forms.CodeForm",
+    "reset_password": "accounts.forms.ResetForm",
+    "confirm_email_verification_code": "accounts.forms.NewAddressCodeForm",
+}
 # All schools of a council may sign in from one address at nine o'clock: addresses have room, accounts have little.
 ACCOUNT_RATE_LIMITS = {
     "login": None,  # nginx counts these; here, people from one address would wait for each other's counting

@@ -39,7 +39,7 @@ def meeting(cast):
     )
 
 
-def changes_address(person, new=NEW):
+def changes_address(person, new=NEW, code=None):
     """On their own page, with the code that came to the new address. No worker runs meanwhile."""
     person.set_password(factories.PASSWORD)
     person.save()
@@ -47,8 +47,8 @@ def changes_address(person, new=NEW):
     browser = Client()
     browser.post("/account/login/", {"login": person.email, "password": factories.PASSWORD})
     browser.post("/account/email/", {"email": new, "action_add": ""})
-    code = re.search(r"^# (\S+)", Email.objects.filter(address=new).latest("pk").body, re.M)[1].replace("\\", "")
-    page = browser.post("/account/confirm-email/", {"code": code}, follow=True)
+    sent = re.search(r"^# (\S+)", Email.objects.filter(address=new).latest("pk").body, re.M)[1].replace("\\", "")
+    page = browser.post("/account/confirm-email/", {"code": code or sent}, follow=True)
     person.refresh_from_db()
     return page
 
@@ -88,6 +88,44 @@ def test_an_email_that_was_waiting_has_no_link_that_no_longer_works(cast, meetin
     assert "/answer/" not in sent.body + sent.alternatives[0].content
     assert "Your email address has changed since we wrote this" in sent.body
     assert meeting.get_absolute_url() in sent.body
+
+
+def test_an_address_is_free_once_its_invitation_has_been_withdrawn(cast):
+    post = people.offer(cast.brook_lane, job=Job.DEPUTY, email=NEW, name="Jo Smith", by=cast.officer)
+    people.withdraw(post, by=cast.officer)
+
+    changes_address(cast.member)
+
+    assert cast.member.email == NEW
+    assert not cast.member.posts.filter(school=cast.brook_lane).exists()
+
+
+def test_an_address_is_not_freed_without_the_code(cast):
+    post = people.offer(cast.brook_lane, job=Job.DEPUTY, email=NEW, name="Jo Smith", by=cast.officer)
+    people.withdraw(post, by=cast.officer)
+
+    changes_address(cast.member, code="WRONG")
+
+    post.user.refresh_from_db()
+    assert (cast.member.email, post.user.email) == (OLD, NEW)
+
+
+def test_an_address_stays_taken_while_its_invitation_can_be_sent_again(cast, time_machine):
+    people.offer(cast.brook_lane, job=Job.DEPUTY, email=NEW, name="Jo Smith", by=cast.officer)
+    time_machine.move_to(timezone.now() + timedelta(days=40))
+
+    page = changes_address(cast.member)
+
+    assert cast.member.email == OLD
+    assert "Ask whoever sent it to withdraw it" in words(page)
+
+
+def test_the_address_of_a_closed_account_stays_taken(cast):
+    close_account(factories.person(NEW), by=cast.officer)
+
+    changes_address(cast.member)
+
+    assert cast.member.email == OLD
 
 
 def test_nobody_is_told_to_invite_again_someone_who_has_an_account(cast, meeting, sign_in, emails_to):
