@@ -17,10 +17,12 @@ from common.wording import cut
 from outbox import rendering
 from outbox.delivery import deliver
 from outbox.models import DISTRUSTED, SUMMARY, Email, Hold, News, Text, Unsubscribed, in_a_month, label_of
+from outbox.outgoing import row_of
 
 logger = logging.getLogger(__name__)
 
 URGENT_LINE = "outbox/emails/line"
+HAS_PUBLIC_PAGE = "clusters.group:"
 A_SECOND_PRESS = timedelta(hours=1)
 
 
@@ -210,9 +212,13 @@ def send_again(email):
 
 def _has_left_since(email):
     """Whether its reader has left a job since `email` was written, other than the one that it's about."""
-    since = (timezone.localdate(email.created_at), timezone.localdate())
-    ended = email.recipient.posts.filter(ends_on__range=since).exclude(accepted_at=None) if email.recipient else ()
+    ended = _jobs_left_since(email.created_at, email.recipient) if email.recipient else ()
     return any(label_of(post) != email.about for post in ended)
+
+
+def _jobs_left_since(moment, user):
+    since = (timezone.localdate(moment), timezone.localdate())
+    return user.posts.filter(ends_on__range=since).exclude(accepted_at=None)
 
 
 @transaction.atomic
@@ -231,13 +237,24 @@ def release(*, sent_until=None):
 
 @transaction.atomic
 def summarise(user, *, until):
-    """Send `user` the news from before `until`, sorted by what it is about."""
+    """Send `user` the news from before `until`, sorted by what it is about. Someone who has left a job meanwhile gets
+    none about what they can no longer open."""
     news = list(News.objects.filter(reader=user, created_at__lt=until).select_for_update().order_by("about", "pk"))
-    if news:
-        topics = [list(lines) for _, lines in groupby(news, key=lambda item: item.about)]
+    topics = [list(lines) for _, lines in groupby(news, key=lambda item: item.about)]
+    if news and _jobs_left_since(min(item.created_at for item in news), user).exists():
+        topics = [kept for lines in topics if (kept := _without_closed_pages(lines, user))]
+    if topics:
         template = SUMMARY if wants_summary(user) else "outbox/emails/to_check"
         send(template, to=[user], about=user, topics=topics, others=len(topics) - 1)
-        News.objects.filter(pk__in=[item.pk for item in news]).delete()
+    News.objects.filter(pk__in=[item.pk for item in news]).delete()
+
+
+def _without_closed_pages(lines, user):
+    """`lines`, all about one row, without those that lead to its pages if `user` can no longer open them."""
+    row = None if lines[0].about.startswith(HAS_PUBLIC_PAGE) else row_of(lines[0].about)
+    if not getattr(row, "MAY_SEE", None) or not hasattr(row, "get_absolute_url") or user.has_perm(row.MAY_SEE, row):
+        return lines
+    return [item for item in lines if not item.url.startswith(row.get_absolute_url())]
 
 
 def wants_summary(user):
