@@ -21,6 +21,10 @@ class GroupRequestQuerySet(ScopedQuerySet):
         """Those that nobody has decided, the longest waiting first."""
         return self.filter(decided_at=None).order_by("asked_at", "pk")
 
+    def forgotten_since(self, moment):
+        """Those that nobody has decided, and about which nothing was written since `moment`."""
+        return self.waiting().filter(asked_at__lt=moment).exclude(messages__sent_at__gte=moment)
+
     def of_authority(self, authority):
         return self.filter(cluster__authority=authority)
 

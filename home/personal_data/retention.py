@@ -122,6 +122,12 @@ PERIODS = [
         forget=lambda request: request.delete(),
     ),
     Period(
+        "Requests for a governor group that nobody decided",
+        years=2,
+        older_than=GroupRequest.objects.forgotten_since,
+        forget=lambda request: request.delete(),
+    ),
+    Period(
         "Handover notes",
         years=2,
         older_than=_with_notes,
