@@ -57,7 +57,8 @@ class ListForm(forms.Form):
         kinds = [kind if kind not in seen[:number] else "" for number, kind in enumerate(seen)]
         asked_first = list(self.fields)
         are_shown = self._keep_columns_with(kinds)
-        self.doubt = "" if are_shown else people.doubt_about(seen, rows[has_headings:])
+        guessed_from = {} if has_headings else self.CONTENT
+        self.doubt = "" if are_shown else people.doubt_about(seen, rows[has_headings:], guessed_from)
         for number, kind in enumerate(kinds):
             example = next((row[number] for row in rows[has_headings:] if len(row) > number and row[number]), "")
             name = f"column-{number}"

@@ -113,13 +113,17 @@ def kinds_of(rows, headings=HEADINGS, content=CONTENT):
     return kinds, False
 
 
-def doubt_about(kinds, rows):
+def doubt_about(kinds, rows, content):
     """Why someone must check the `kinds` of the columns of `rows`; empty if they are clear. The office's address may
-    stand before the head's, and a column of roles may say whom people report to."""
+    stand before the head's, and a column of roles may say whom people report to. `content` is what the kinds were
+    guessed from: empty if the list has headings."""
     only_one = ("name", "email", "job", "category", "certificate", "starts", "ends", "awarded", "renew")
     if any(kinds.count(kind) > 1 for kind in only_one):
         return "Your list has several columns of one kind. Check below which are used"
-    if "job" not in kinds and any(map(_job_if_any, zip_longest(*rows, fillvalue=""))):
+    columns = list(zip_longest(*rows, fillvalue=""))
+    if [_by_content([*filter(None, map(value_of, cells))], content) for cells in columns].count("ends") > 1:
+        return "Your list has several columns of dates and no headings. Check below what each of them is"
+    if "job" not in kinds and any(map(_job_if_any, columns)):
         return "Your list seems to have a column of roles. If they are these people’s own, choose “Role” for it below"
     return ""
 

@@ -393,3 +393,13 @@ def test_a_date_that_is_due_is_not_always_the_renewal(cast, sign_in, page, headi
 
     assert (Qualification.objects.get().renew_by == day) == (holds == "renewal")
     assert (cast.governor.posts.get().last_day == day) == (holds == "term")
+
+
+def test_two_columns_of_dates_without_headings_are_asked_about(cast, sign_in, page):
+    client = sign_in(cast.officer)
+
+    asked = press(client, client.get(page), text=f"{cast.governor.email},31/8/2029,14/1/2028")
+
+    assert "Your list has several columns of dates and no headings" in words(asked)
+    checked = press(client, asked, **{"column-1": "ends", "column-2": ""})
+    assert "Until 31 August 2029" in text(checked)
