@@ -97,6 +97,9 @@ class Membership(Dated, models.Model):
     ended_with_school = models.BooleanField(
         default=False, editable=False, help_text="It ended because the school closed or another took its place"
     )
+    closing_told_on = models.DateField(
+        null=True, blank=True, editable=False, help_text="The school’s day of closing of which the organisers were told"
+    )
     added_at = models.DateTimeField(
         null=True, blank=True, editable=False, help_text="When someone entered it, which may be long after it began"
     )

@@ -321,7 +321,8 @@ def _put_back(schools, *, report, by):
     """Put `schools` back into the groups that they left in the last year because the register had them as closed."""
     for membership in _ended_lately(schools):
         text = f"{membership.school} is back in {membership.group}, because it isn’t closed after all"
-        if _save_unless_rejoined(membership, ends_on=membership.would_end_on, ended_with_school=False):
+        as_before = {"ends_on": membership.would_end_on, "ended_with_school": False, "closing_told_on": None}
+        if _save_unless_rejoined(membership, **as_before):
             report.add("note", text, urn=membership.school.urn)
             history.record(f"noted that {text}", by=by, group=membership.group, school=membership.school)
             outbox.tell(text, to=members.organisers(membership.group), about=membership.group, by=by)

@@ -2,6 +2,7 @@
 
 from datetime import date, timedelta
 
+from django.db import transaction
 from django.urls import reverse
 
 from accounts import actions as accounts
@@ -10,6 +11,7 @@ from clusters import emails
 from clusters.models import Group, School
 from clusters.people import actions as people
 from clusters.permissions.table import Job
+from clusters.register.files import Report
 from clusters.successions import actions
 from outbox.models import Email
 from tests import factories
@@ -114,3 +116,24 @@ def test_organisers_hear_that_a_school_closed_once_its_conversion_is_dismissed(c
     actions.dismiss(link, by=cast.officer)
 
     assert news_to(cast.organiser) == [f"North cluster: {old} has closed: its last day was Monday 31 August 2026"]
+
+
+def test_organisers_who_heard_that_a_school_closed_do_not_hear_it_again(cast, old, academy, news_to):
+    with transaction.atomic():
+        actions.end_memberships([old], report=Report(), by=cast.officer)
+    heard = news_to(cast.organiser)
+
+    actions.dismiss(follows(academy, old), by=cast.officer)
+
+    assert news_to(cast.organiser) == heard != []
+
+
+def test_organisers_hear_again_of_a_closure_that_was_taken_back_in_between(cast, old, news_to):
+    with transaction.atomic():
+        actions.end_memberships([old], report=Report(), by=cast.officer)
+        School.objects.filter(pk=old.pk).update(status="open", closes_on=None)
+        actions.follow_changes({old.pk: old}, report=Report(), by=cast.officer)
+        old.save()
+        actions.end_memberships([old], report=Report(), by=cast.officer)
+
+    assert ["has closed" in line for line in news_to(cast.organiser)] == [True, False, True]
