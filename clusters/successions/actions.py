@@ -6,16 +6,14 @@ from datetime import date, timedelta
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Q, QuerySet, Value
-from django.db.models.functions import Greatest, Least
+from django.db.models.functions import Least
 from django.utils import timezone
 
 from clusters import emails, history, members
-from clusters.models import Group, Membership, Post, School, Succession
-from clusters.people import actions as posts
-from clusters.periods import TIME_TO_FINISH
-from clusters.permissions.roles import BUDGET_HOLDERS
+from clusters.models import Group, Membership, School, Succession
 from clusters.successions.memberships import join, join_beside
 from clusters.successions.models import JUST_BEFORE
+from clusters.successions.people import invite, leave_time_to_finish, who_may_move
 from common.dates import short_day
 from common.wording import listed
 from outbox import actions as outbox
@@ -65,7 +63,7 @@ def plan(succession, *, by):
     memberships = Membership.objects.movable().filter(school=school).select_related("group")
     if stays_open:
         memberships = memberships.filter(ends_on=None, group__authority=school.authority_id, group__closed_at=None)
-    people = Post.objects.not_ended().accepted().filter(school=school).exclude(user=by).select_related("user", "school")
+    people = who_may_move(school, stays_open=stays_open).exclude(user=by).select_related("user", "school")
     if school.authority_id not in {successor.authority_id for successor in successors}:
         people = people.none()
     return Plan(
@@ -114,9 +112,9 @@ def confirm(succession, *, on=None, people=(), by):
         else:
             _hand_over(membership, days, moving=people, by=by)
     in_area = {each: day for each, day in days.items() if each.authority_id == school.authority_id}
-    _invite(people, in_area, stays_open=planned.stays_open, by=by)
+    invite(people, in_area, stays_open=planned.stays_open, by=by)
     if school.closes_on:
-        _leave_time_to_finish(school, max(min(days.values()), school.closes_on))
+        leave_time_to_finish(school, max(min(days.values()), school.closes_on))
     school.successions.undecided().exclude(successor=None).update(confirmed_at=timezone.now(), decided_by=by)
     history.record(f"confirmed that {listed([str(each) for each in days])} follows {school}", by=by, school=school)
 
@@ -177,38 +175,6 @@ def _follow_chain(membership, *, earlier, by):
     links = links.exclude(successor__in=earlier).for_listing()
     if days := {link.successor: _day_of_move(school, link.successor) for link in links}:
         _hand_over(membership, days, earlier=earlier, by=by)
-
-
-def _invite(held, days, *, stays_open, by):
-    """Invite the person of each post in `held` to the same one at each school from its day of `days`, and end the old
-    ones on the first of them, but for those who have a closed school's business to finish. A school that `stays_open`
-    has no such business."""
-    for post in held if days else ():
-        has_business = post.job in BUDGET_HOLDERS and not stays_open
-        # Where a school splits and one of the new ones was confirmed before, the old school's leaders are finishing.
-        is_finishing = has_business and post.school.successions.replacing().exists()
-        first = max(min(days.values()), post.starts_on)
-        if post.ends_on and post.ends_on <= first:
-            continue
-        ends_on, notice_at = (None, None) if is_finishing else (post.ends_on, post.notice_at)
-        if not has_business:
-            post.ends_on = post.term_told_on = first  # a term of office goes on at the new school
-        elif not post.school.closes_on:  # the register may say so later
-            post.ends_on = min(post.ends_on or date.max, max(first, timezone.localdate()) + TIME_TO_FINISH)
-        post.save(update_fields=["ends_on", "term_told_on"])  # first, because the invitation says when it ends
-        for school, day in days.items():
-            has_it = school.posts.filter(Q(ends_on=None) | Q(ends_on__gt=day), user=post.user_id, job=post.job).exists()
-            if not has_it and not (ends_on and ends_on <= day):
-                term = {"starts_on": max(day, post.starts_on), "ends_on": ends_on, "notice_at": notice_at}
-                person = {"email": post.user.email, "name": post.user.name}
-                posts.offer(school, job=post.job, category=post.category, **person, **term, by=by)
-
-
-def _leave_time_to_finish(school, first):
-    """End the posts of those who lead `school` some months after the day `first`, whether or not they move across."""
-    ends_on = max(first, timezone.localdate()) + TIME_TO_FINISH
-    posts = school.posts.filter(Q(ends_on=None) | Q(ends_on__gt=ends_on), job__in=BUDGET_HOLDERS)
-    posts.update(ends_on=Greatest("starts_on", Value(ends_on)))
 
 
 # --- what the register's files change by themselves -------------------------------------------------------

@@ -37,5 +37,5 @@ class SuccessionForm(forms.Form):
 
 
 def _label(post):
-    until = f" until {short_day(post.last_day)}" if post.ends_on else ""
+    until = f" until {short_day(post.last_day)}" if post.ends_on and not post.has_moved else ""
     return f"{post.user}, {post.job_in_text}{until}"

@@ -1,11 +1,11 @@
 """A school that splits and stays open, and a chain of schools that is confirmed from its end."""
 
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 from django.db import transaction
 
-from clusters.models import School, SchoolInvitation
+from clusters.models import School, SchoolInvitation, Succession
 from clusters.successions import actions
 from meetings.attendance.register import asked_afterwards
 from tests import factories
@@ -153,3 +153,25 @@ def test_a_school_that_split_off_earlier_does_not_take_the_place_of_the_old_one(
     assert not any("takes the place" in line for line in news_to(cast.officer))
     time_machine.move_to(datetime(2028, 1, 10, 9, tzinfo=UTC))
     assert asked_afterwards({closing.get(): False}) == [school]
+
+
+@pytest.mark.parametrize("opens_on", [AUTUMN, NEXT_AUTUMN])
+def test_a_governor_who_moved_with_the_first_school_of_a_split_can_be_invited_to_the_second(cast, sign_in, opens_on):
+    School.objects.filter(pk=cast.moss_bank.pk).update(closes_on=opens_on - timedelta(days=1))
+    term_ends_on, client = date(2029, 4, 1), sign_in(cast.officer)
+    cast.governor.posts.update(ends_on=term_ends_on)
+    post = cast.governor.posts.get()
+    later = Succession.objects.create(predecessor=cast.moss_bank, successor_urn=140_000)
+    first = splits_from(cast.moss_bank, factories.school("Infants", opened_on=opens_on))
+    send(client, first.get_absolute_url(), people=post.pk)
+    later.successor = factories.school("Juniors", urn=140_000, opened_on=opens_on + timedelta(days=7))
+    later.save()
+    assert f"{cast.governor}, governor until" not in words(client.get(later.get_absolute_url()))
+
+    send(client, later.get_absolute_url(), people=post.pk)
+
+    assert list(cast.governor.posts.order_by("pk").values_list("school", "ends_on", "notice_at")) == [
+        (cast.moss_bank.pk, opens_on, None),
+        (first.successor_id, term_ends_on, None),
+        (later.successor_id, term_ends_on, None),
+    ]
