@@ -51,10 +51,10 @@ def person_at(email, name):
     email = User.objects.normalize_email(email)
     if len(email) > User._meta.get_field("email").max_length:
         raise ValidationError("That email address is too long.", code="email")
-    user, is_new = User.objects.get_or_create(
+    # Found and locked in one query: while we wait for the lock, the address may be freed or changed.
+    user, _ = User.objects.select_for_update(no_key=True).get_or_create(
         email=email, defaults={"name": name.strip(), "is_active": False, "password": make_password(None)}
     )
-    user = user if is_new else _locked(user.pk)
     if user.has_joined and not user.is_active:
         raise ValidationError(
             "This person’s account was closed. Ask support to open it again before you invite them, or to free the "

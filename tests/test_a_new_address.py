@@ -10,7 +10,7 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts.actions import close_account, reopen_account
+from accounts.actions import close_account, free_address, reopen_account
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from meetings import actions
@@ -23,6 +23,7 @@ from outbox.rendering import text_of
 from tests import factories
 from tests.outbox.test_bounces import REPORT
 from tests.pages import submit, words
+from tests.together import overlapping
 
 OLD, NEW = "head@mossbank.example", "head@trust.example"
 
@@ -161,3 +162,16 @@ def test_a_reopened_account_is_invited_to_what_was_booked_meanwhile(cast, reques
     invite_newcomers()
 
     assert Email.objects.about(meeting).get(address=OLD).attachments
+
+
+@pytest.mark.django_db(transaction=True)
+def test_an_invitation_to_an_address_that_is_just_being_freed_goes_to_that_address(cast):
+    factories.person(NEW, joined_at=None, is_active=False)
+
+    is_freed, post = overlapping(
+        lambda: free_address(NEW),
+        lambda: people.offer(cast.brook_lane, job=Job.DEPUTY, email=NEW, name="Jo Smith", by=cast.officer),
+    )
+
+    assert is_freed
+    assert Email.objects.about(post).get().address == NEW
