@@ -13,7 +13,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from accounts import organisations
-from accounts.models import Invitation, User
+from accounts.models import FREED, Invitation, User
 from outbox.models import Email, label_of
 
 TOKEN_BYTES = 32
@@ -120,7 +120,7 @@ def free_address(email):
     user = User.objects.select_for_update(no_key=True).filter(email=email, joined_at=None).first()
     if not user or user.invitations.open() or user.posts.not_ended() or user.grants_received.not_ended():
         return False
-    user.email = f"{user.pk}@freed.invalid"
+    user.email = f"{user.pk}{FREED}"
     user.save(update_fields=["email"])
     return True
 

@@ -12,6 +12,8 @@ from outbox.models import label_of
 
 ERASED = "@erased.invalid"
 """The end of an erased person's address."""
+FREED = "@freed.invalid"
+"""The same for someone who never joined, and whose address has passed to someone else."""
 
 
 class UserQuerySet(models.QuerySet):

@@ -11,6 +11,8 @@ from django.urls import reverse
 from django.utils import timezone
 
 from accounts.actions import close_account, free_address, reopen_account
+from clusters.grants import actions as grants
+from clusters.models import Grant
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from meetings import actions
@@ -175,3 +177,15 @@ def test_an_invitation_to_an_address_that_is_just_being_freed_goes_to_that_addre
 
     assert is_freed
     assert Email.objects.about(post).get().address == NEW
+
+
+def test_a_former_reader_whose_address_was_freed_is_listed_without_one(cast, sign_in):
+    grant = grants.give(Grant(group=cast.cluster, what="papers"), email=NEW, name="Jo Smith", by=cast.organiser)
+    grants.end(grant, by=cast.organiser)
+    changes_address(cast.member)
+
+    shown = words(sign_in(cast.organiser).get(reverse("clusters:grants", args=[cast.cluster.slug])))
+
+    assert cast.member.email == NEW
+    assert "Jo Smith" in shown
+    assert ".invalid" not in shown

@@ -7,7 +7,7 @@ from django.db.models import Q
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts.models import ERASED
+from accounts.models import ERASED, FREED
 from clusters.periods import EQUAL, OVERLAPS, PERIOD, Dated, DatedQuerySet, ends_after_it_starts
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
@@ -89,9 +89,9 @@ class Grant(Dated, models.Model):
 
     @property
     def address(self):
-        """The person's email address. Empty for a group or an erased person, and if `reader` already shows it."""
+        """The person's email address. Empty for a group, if it was erased or freed, and if `reader` shows it."""
         address = self.to_person.email if self.to_person_id and self.name else ""
-        return "" if address.endswith(ERASED) else address
+        return "" if address.endswith((ERASED, FREED)) else address
 
     @property
     def why_paused(self):
