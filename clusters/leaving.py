@@ -114,7 +114,7 @@ def closed_school_of(office):
     """The school that has closed and by which alone the person of `office`, a job in a group, was in that group. None
     if they carry on or may yet, and if they got `office` after it closed."""
     group, posts = office.group, office.user.posts.not_called_off()
-    if not set(group.seats) & set(GOVERNORS):
+    if not seats_governors(group):
         posts = posts.exclude(job__in=GOVERNORS)
     ended = _ended_by_closure().filter(group__in=members.drawn_on_by(group), school__in=posts.values("school"))
     if Succession.objects.undecided().filter(predecessor__in=ended.values("school")).exists():
@@ -125,6 +125,11 @@ def closed_school_of(office):
         if job and not _carries_on(job, group, until_then):
             return membership.school
     return None
+
+
+def seats_governors(group):
+    """Whether governors or their clerks sit in `group`."""
+    return not set(group.seats).isdisjoint(GOVERNORS)
 
 
 def _ended_by_closure():

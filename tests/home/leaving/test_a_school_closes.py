@@ -191,3 +191,16 @@ def test_roles_that_never_rested_on_the_school_stay(cast, survives):
     register_says(cast.brook_lane)
 
     assert [survives(each) for each in offices] == [True] * 5
+
+
+def test_the_warning_promises_nothing_for_a_role_that_would_not_count(cast, emails_to):
+    governor = factories.post(factories.person(), cast.brook_lane, Job.GOVERNOR).user
+    factories.post(governor, cast.governors, Job.CHAIR)
+    register_says(cast.brook_lane)
+
+    end_roles_after_closures()
+
+    to_head, to_governor = (emails_to(each)[-1].text for each in (cast.organiser, governor))
+    assert "If you now work at another of the group’s schools" in to_head
+    assert "If you now work or govern at another of the group’s schools" in to_governor
+    assert "the same goes for the new school once it’s in the group" in to_head
