@@ -156,12 +156,16 @@ def why_organiser_is_needed(post):
     nobody_from = today = timezone.localdate()
     for other in Post.objects.not_ended().accepted().beside(post):
         if other.starts_on <= nobody_from:
-            nobody_from = max(nobody_from, other.ends_on or date.max)
+            nobody_from = max(nobody_from, _expected_end(other))
     if nobody_from == today:
         return f"{post.user} is the last organiser of {post.group}."
-    if post.is_held and nobody_from < (post.ends_on or date.max):
+    if post.is_held and nobody_from < _expected_end(post):
         return f"Without {post.user}, {post.group} would have no organiser from {dates.day(nobody_from)}."
     return ""
+
+
+def _expected_end(office):
+    return min(office.ends_on or date.max, office.lapses_on or date.max)
 
 
 def seats_lost_with(post):

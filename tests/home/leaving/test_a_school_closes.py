@@ -3,6 +3,7 @@
 from datetime import date, timedelta
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
@@ -204,3 +205,12 @@ def test_the_warning_promises_nothing_for_a_role_that_would_not_count(cast, emai
     assert "If you now work at another of the group’s schools" in to_head
     assert "If you now work or govern at another of the group’s schools" in to_governor
     assert "the same goes for the new school once it’s in the group" in to_head
+
+
+def test_an_organiser_cannot_step_down_while_the_role_of_the_only_other_one_is_lapsing(cast):
+    second = factories.post(cast.member, cast.cluster)
+    register_says(cast.brook_lane)
+    end_roles_after_closures()
+
+    with pytest.raises(ValidationError, match="would have no organiser from Monday 21 December 2026"):
+        people.end(second, by=cast.member)
