@@ -128,8 +128,11 @@ def lapses(office, school):
 
 
 def ended_with_job(office, *, because, by):
-    """Those who look after the group hear that `office` is over."""
-    line = f"{office.user} is no longer {office.job_in_text}, because {because}"
+    """Those who look after the group hear that `office` is over or won't begin, unless the group is closed."""
+    if office.group.is_closed:
+        return
+    verb = "won’t be" if office.starts_on == office.ends_on else "is no longer"
+    line = f"{office.user} {verb} {office.job_in_text}, because {because}"
     if office.job == Job.ORGANISER and not members.organisers(office.group):
         line += ". The group has no organiser: please invite one"
     _tell_who_looks_after(line, office, by=by)

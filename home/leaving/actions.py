@@ -82,7 +82,7 @@ def _leave_council(post, *, by):
     offices = list(leaving.offices_that_end_with(post))
     people.leave(post, successors={}, by=by)
     for office in offices:
-        office.refresh_from_db(fields=["ends_on"])
+        office.refresh_from_db(fields=["starts_on", "ends_on"])
         if office.is_over:
             _release_minutes(office)
             emails.ended_with_job(office, because="their role at the council has ended", by=by)

@@ -5,8 +5,9 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
+from django.utils import timezone
 
-from clusters.models import Post
+from clusters.models import Group, Post
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from tests import factories
@@ -75,3 +76,23 @@ def test_an_earlier_invitation_to_a_group_ends_too_but_a_later_one_counts(cast, 
         people.accept(earlier, by=job.user)
     assert "ends with your job at the council" in words(sign_in(job.user).get(earlier.answer_url))
     assert people.accept(later, by=job.user).ends_on is None
+
+
+def test_nobody_is_asked_to_find_an_organiser_for_a_closed_group(cast, job, sign_in, news_to):
+    office, third = factories.post(job.user, cast.governors), factories.post(factories.person(), cast.ashworth).user
+    Group.objects.filter(pk=cast.governors.pk).update(closed_at=timezone.now())
+
+    submit(sign_in(cast.officer), "end_post", job.pk)
+
+    assert Post.objects.get(pk=office.pk).is_over
+    assert news_to(third) == []
+
+
+def test_a_role_that_had_not_begun_is_not_said_to_have_ended(cast, job, sign_in, news_to):
+    factories.post(job.user, cast.cluster, Job.CLERK, date(2027, 3, 1))
+
+    submit(sign_in(cast.officer), "end_post", job.pk)
+
+    assert news_to(cast.organiser) == [
+        "North cluster: Second officer won’t be clerk, because their role at the council has ended"
+    ]
