@@ -238,7 +238,7 @@ def release(*, sent_until=None):
 @transaction.atomic
 def summarise(user, *, until):
     """Send `user` the news from before `until`, sorted by what it is about. Someone who has left a job meanwhile gets
-    none about what they can no longer open."""
+    none about what they can no longer open, unless they must act on it: an action stays theirs."""
     news = list(News.objects.filter(reader=user, created_at__lt=until).select_for_update().order_by("about", "pk"))
     topics = [list(lines) for _, lines in groupby(news, key=lambda item: item.about)]
     if news and _jobs_left_since(min(item.created_at for item in news), user).exists():
@@ -254,7 +254,7 @@ def _without_closed_pages(lines, user):
     row = None if lines[0].about.startswith(HAS_PUBLIC_PAGE) else row_of(lines[0].about)
     if not getattr(row, "MAY_SEE", None) or not hasattr(row, "get_absolute_url") or user.has_perm(row.MAY_SEE, row):
         return lines
-    return [item for item in lines if not item.url.startswith(row.get_absolute_url())]
+    return [item for item in lines if item.must_act or not item.url.startswith(row.get_absolute_url())]
 
 
 def wants_summary(user):

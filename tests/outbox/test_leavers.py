@@ -7,6 +7,9 @@ from django.utils import timezone
 
 from accounts.models import User
 from clusters.people import actions as people
+from clusters.permissions.table import Permission
+from meetings.followups import actions as followups
+from meetings.models import Followup
 from outbox import actions as outbox
 from outbox.models import SUMMARY, Email, News
 from partnerships.models import Story
@@ -61,3 +64,14 @@ def test_it_keeps_a_line_that_leads_to_another_page(cast, story):
     outbox.tell("It was withdrawn", to=[cast.member], about=story, url=cast.partnership.get_absolute_url())
 
     assert "It was withdrawn" in summary_of(cast.member)
+
+
+def test_it_keeps_what_they_must_act_on(cast):
+    meeting = factories.decision(cast.cluster, cast.organiser).meeting
+    said = {"text": "Ask for three quotes", "due_on": timezone.localdate() + timedelta(days=9)}
+    followup = meeting.followups.create(owner=cast.organiser, recorded_by=cast.organiser, **said)
+    followups.pass_on(followup, owner=cast.member, by=cast.organiser)
+    leaves(cast)
+
+    assert cast.member.has_perm(Permission.FOLLOWUP_ANSWER, Followup.objects.get())
+    assert "asks you" in summary_of(cast.member)
