@@ -1,7 +1,7 @@
 """Who is told what about groups and their schools."""
 
 from clusters import leaving, members
-from clusters.models import Membership, Post
+from clusters.models import Post
 from clusters.permissions.people import who_can_open
 from clusters.permissions.scope import follow
 from clusters.permissions.table import Job, Permission
@@ -99,10 +99,7 @@ def _who_invited(invitation):
 
 
 def school_closed(membership, *, by):
-    """Those who organise the group hear that one of its schools has closed: once for each day of closing."""
-    untold = Membership.objects.filter(pk=membership.pk).exclude(closing_told_on=membership.school.closes_on)
-    if not untold.update(closing_told_on=membership.school.closes_on):
-        return
+    """Those who organise the group hear that one of its schools has closed."""
     line = f"{membership.school} has closed: its last day was {dates.day(membership.school.closes_on)}"
     _tell_organisers(line, membership, by=by)
 

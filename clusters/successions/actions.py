@@ -136,7 +136,7 @@ def dismiss(succession, *, by):
         if not school.successions.not_dismissed().exists():  # organisers aren't told while there is a link
             ending = dict.fromkeys([*ending, *_ended_lately([school])])
         for membership in ending:
-            emails.school_closed(membership, by=by)
+            _announce_closure(membership, by=by)
 
 
 def _locked(succession):
@@ -200,13 +200,20 @@ def end_memberships(closed, *, report, by):
             membership.school, was_known = school, membership.ended_with_school
             _end(membership, ends_on, by=by)
             if not school.successions.not_dismissed().exists():
-                emails.school_closed(membership, by=by)
+                _announce_closure(membership, by=by)
             elif not was_known and (links := school.successions.confirmed().exclude(successor=None).for_listing()):
                 # It joined this group after its conversion was confirmed, or it stayed in it after a split.
                 if successors := _to_invite(links, group):
                     emails.school_left(membership, successors=successors, by=by)
                 else:
-                    emails.school_closed(membership, by=by)
+                    _announce_closure(membership, by=by)
+
+
+def _announce_closure(membership, *, by):
+    """Tell the group of `membership` that its school has closed: once for each day of closing."""
+    day = membership.school.closes_on
+    if Membership.objects.filter(pk=membership.pk).exclude(closing_told_on=day).update(closing_told_on=day):
+        emails.school_closed(membership, by=by)
 
 
 def _to_invite(links, group):
