@@ -47,7 +47,7 @@ class AccountAdapter(DefaultAccountAdapter):
         "duplicate_email": "This is already your email address. Enter another one",
         "email_password_mismatch": "The email address or the password is wrong. Check both, or sign in with a code",
         "email_taken": "This address has another account, or was sent an invitation. "
-        "Ask whoever sent it to withdraw it, or support to free the address",
+        "Ask whoever sent it to withdraw it, or ask support to free the address",
         "enter_current_password": "This isn’t your current password. Check it and try again",
         "incorrect_code": "The code is wrong. Check it, or ask for a new one",
         "incorrect_password": "The password is wrong. Check it and try again",
