@@ -122,7 +122,7 @@ def closed_school_of(office):
     for membership in ended.filter(ends_on__gt=office.starts_on).select_related("school").order_by("pk"):
         until_then = posts.exclude(ends_on__lt=membership.ends_on)
         job = until_then.accepted().filter(school=membership.school).first()
-        if job and not _carries_on(job, group, until_then):
+        if job and not _carries_on(job, group, until_then, since=membership.ends_on):
             return membership.school
     return None
 
@@ -137,15 +137,16 @@ def _ended_by_closure():
     return closed.filter(ends_on__lte=timezone.localdate(), school__closes_on__lt=timezone.localdate())
 
 
-def _carries_on(job, group, posts):
-    """Whether the person of `job` is still in `group` by another job, or one of their `posts` took them to a school
-    that follows, or is an invitation to one of those or of the group's schools."""
+def _carries_on(job, group, posts, *, since):
+    """Whether the person of `job` is still in `group` by another job, or one of their `posts`, held or offered, is at a
+    school that follows or that was still in the group on the day `since`."""
     if not groups_left_with(job).filter(pk=group.pk).exists() or other_jobs_end_on(group, job):
         return True
-    invited_to = posts.not_expired().values("school")
-    if Membership.objects.not_ended().filter(group__in=members.drawn_on_by(group), school__in=invited_to).exists():
-        return True
     elsewhere = (posts.accepted() | posts.not_expired()).filter(school__isnull=False).exclude(school=job.school_id)
+    # Such a job may be over by now, as when a term runs out. This closure is then no reason to end anything.
+    stayed_in = Membership.objects.filter(group__in=members.drawn_on_by(group)).exclude(ends_on__lte=since)
+    if elsewhere.filter(notice_at=None, school__in=stayed_in.values("school")).exists():
+        return True
     return job.school_id in Succession.objects.former_schools(list(elsewhere.values_list("school", flat=True)))
 
 

@@ -214,3 +214,38 @@ def test_an_organiser_cannot_step_down_while_the_role_of_the_only_other_one_is_l
 
     with pytest.raises(ValidationError, match="would have no organiser from Monday 21 December 2026"):
         people.end(second, by=cast.member)
+
+
+def test_an_old_closure_ends_nothing_when_a_term_at_another_school_runs_out(cast, survives, emails_to):
+    cast.governor.posts.update(ends_on=date(2027, 1, 1))
+    factories.post(cast.governor, cast.brook_lane, Job.GOVERNOR)
+    office = factories.post(cast.governor, cast.governors, Job.CHAIR)
+    register_says(cast.brook_lane, closes_on=date(2025, 8, 31))
+
+    assert survives(office)
+    assert not emails_to(cast.governor)
+
+
+def test_an_old_closure_ends_nothing_when_their_other_school_leaves_the_group(cast, office, survives):
+    factories.post(cast.organiser, cast.moss_bank, Job.DEPUTY)
+    register_says(cast.brook_lane, closes_on=date(2025, 8, 31))
+    cast.moss_bank.memberships.update(ends_on=date(2027, 1, 1))
+
+    assert survives(office)
+
+
+@pytest.mark.parametrize("closes_on", [date(2025, 8, 31), LAST_DAY])
+def test_a_role_ends_once_their_other_school_has_closed_too(cast, office, survives, closes_on):
+    factories.post(cast.organiser, cast.moss_bank, Job.DEPUTY)
+    register_says(cast.brook_lane, closes_on=date(2025, 8, 31))
+    register_says(cast.moss_bank, closes_on=closes_on)
+
+    assert not survives(office)
+
+
+def test_a_role_ends_after_a_job_at_another_school_that_they_were_leaving(cast, office, survives):
+    job = factories.post(cast.organiser, cast.moss_bank, Job.DEPUTY)
+    people.leave(Post.objects.get(pk=job.pk), successors={}, ends_on=date(2026, 12, 19), by=cast.organiser)
+    register_says(cast.brook_lane)
+
+    assert not survives(office)
