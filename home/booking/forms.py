@@ -1,5 +1,6 @@
 """The form by which a meeting is booked and moved."""
 
+import calendar
 from contextlib import suppress
 from datetime import date, datetime, time, timedelta
 
@@ -172,6 +173,9 @@ class MeetingForm(HoursMixin, forms.ModelForm):
             typed["host"] = self["host_school"].data
         if self["where"].data == "school":
             del typed["join_link"]
+        self.is_valid()  # reads the chosen day, even if there are mistakes
+        if self.chosen_day and self.chosen_day.weekday() < calendar.SATURDAY:
+            typed["weekday"] = str(self.chosen_day.weekday())
         return {name: text for name, text in typed.items() if text}
 
     def clean(self):

@@ -1,10 +1,12 @@
 """Whoever changes from one meeting to a series keeps what they typed."""
 
+from datetime import date
+
 import pytest
 from django.urls import reverse
 
 from meetings.models import Meeting
-from tests.pages import press, text
+from tests.pages import day_in, press, text
 
 LINK = "https://meet.example/north"
 
@@ -50,3 +52,10 @@ def test_a_series_that_is_begun_afresh_has_none_of_it(cast, instead):
     page = instead(title="Heads")
 
     assert shown(page.client.get(page.wsgi_request.path), "title") == ["North cluster meeting"]
+
+
+@pytest.mark.parametrize(("day", "weekday"), [(7, 0), (10, 3), (12, 1)])
+def test_the_weekday_that_was_chosen_stays_unless_it_is_at_the_weekend(instead, day, weekday):
+    page = instead(title="", day="other", **day_in("date", date(2026, 12, day)))
+
+    assert int(*shown(page, "weekday")) == weekday
