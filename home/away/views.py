@@ -2,6 +2,7 @@
 
 from django.core.exceptions import ValidationError
 from django.utils import timezone
+from django.utils.html import format_html
 
 from common import dates
 from common.guards import signed_in
@@ -40,7 +41,7 @@ def away(request):
             "rows": [(str(each.meeting), f"{each.meeting.when}, for {each.school.short_name}") for each in missed],
             "warnings": [*staying, *places],
             "happens": [
-                "The people who booked them will see this in their daily summary",
+                "Whoever booked each meeting will see this in their daily summary",
                 "You can still send someone, or your view: open the meeting",
             ],
             "button": "I can’t come",
@@ -75,4 +76,5 @@ def _places_between(user, first, last):
         days = [dates.in_london(start).date() for start, end in times if end > timezone.now()]
         if missed := [dates.near_day(day) for day in days if first <= day <= last]:
             advice = "Tell whoever booked it" if place.session.has_begun else "Cancel it, or tell whoever booked it"
-            yield f"{place.course}, {listed(missed)}: your place stays booked. {advice}."
+            said = f"{place.course}, {listed(missed)}: your place stays booked. {advice}."
+            yield format_html('{} <a href="{}">See your place</a>', said, place.get_absolute_url())

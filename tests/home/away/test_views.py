@@ -68,3 +68,10 @@ def test_a_day_that_is_over_is_not_named_and_a_course_that_has_begun_cannot_be_c
     assert f"{STAYS} Tell whoever booked it." in said
     assert "Cancel it" not in said
     assert "Managing safely" not in words(away(sign_in(cast.member), 11, 15))
+
+
+def test_a_place_can_be_opened_from_here(cast, sign_in, place):
+    client, url = sign_in(cast.member), place.get_absolute_url()
+
+    assert f'<a href="{url}">See your place</a>' in away(client, 21, 21).text
+    assert client.get(url).status_code == 200
