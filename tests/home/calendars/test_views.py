@@ -91,3 +91,9 @@ def test_the_page_warns_that_the_address_shows_the_link_to_join_a_course(cast, s
 
     assert "https://meet.example/a" in client.get(feed_of(cast.member)).text
     assert "courses and events, with agendas and links to join" in text(page)
+
+
+def test_the_page_says_that_a_course_shows_only_once_it_is_confirmed(cast, sign_in):
+    page = sign_in(cast.member).get(reverse("meetings:calendar_settings"))
+
+    assert "A course shows once it’s confirmed." in text(page)
