@@ -244,3 +244,12 @@ def test_two_people_who_type_the_same_limit_are_not_asked_which_to_keep(cast, si
     page = press_after(sign_in(cast.sbm), sign_in(cast.member), url, {"limit": "1000"}, limit="1,000")
 
     assert "The limit is saved" in words(page)
+
+
+def test_the_school_that_paid_the_supplier_is_not_told_that_its_share_is_nothing(seven, sign_in):
+    share = share_of(seven.asked(), seven.schools[0])
+
+    opened = words(sign_in(seven.heads[0]).get(page("agree", share)))
+
+    assert "won’t be asked to pay anything, so there’s nothing to agree" in opened
+    assert "share is £0.00" not in opened
