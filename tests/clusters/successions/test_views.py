@@ -179,3 +179,9 @@ def test_the_page_warns_of_a_link_that_points_back(cast, academy, sign_in):
     assert warning in words(client.get(page))
     send(client, back.get_absolute_url(), instead="yes")
     assert warning not in words(client.get(page))
+
+
+def test_the_page_says_who_loses_their_roles_in_groups(sign_in, succession, cast):
+    shown = words(sign_in(cast.officer).get(succession.get_absolute_url()))
+
+    assert "Anyone else loses them once the old school has closed, after 4 weeks’ notice" in shown
