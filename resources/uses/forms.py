@@ -12,6 +12,6 @@ class UsedForm(forms.Form):
         quantity = stored.formfield(min_value=0, required=True, validators=stored.validators)
         self.fields["quantity"] = quantity
         quantity.label = f"How many {row.rate_unit or 'hour'}s was it?"
-        quantity.help_text = "Enter 0 if it didn’t happen, and nothing is charged"
+        quantity.help_text = "Enter 0 if it didn’t happen" + ("" if row.is_free else ", and nothing is charged")
         initial = row.planned_quantity if row.used_quantity is None else row.used_quantity
         quantity.initial = initial and f"{initial.normalize():f}"

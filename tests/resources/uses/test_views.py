@@ -302,3 +302,12 @@ def test_only_the_school_that_ended_free_cover_takes_that_back(cast, free_and_en
 
     actions.carry_on(free_and_ended, by=ends)
     assert CoverRequest.objects.promised().get().ends_at == at(29, 15)
+
+
+def test_the_hours_of_free_cover_are_asked_for_without_a_hint_that_some_are_charged(cast, free_and_ended, sign_in):
+    actions.carry_on(free_and_ended, by=cast.sbm)
+
+    opened = text(sign_in(cast.sbm).get(page("confirm_cover", free_and_ended)))
+
+    assert "Enter 0 if it didn’t happen" in opened
+    assert "happen, and nothing is charged" not in opened
