@@ -180,7 +180,10 @@ def message_of(email):
         headers |= {"List-Unsubscribe": f"<{unsubscribe}>", "List-Unsubscribe-Post": "List-Unsubscribe=One-Click"}
     frame = {"email": email, "unsubscribe": unsubscribe, "portal_name": settings.PORTAL_NAME}
     frame["has_calendar_files"] = sum(kind.startswith("text/calendar") for _, kind, _ in email.attachments) > 1
-    body = rendering.with_secrets_leading_to(reverse("home"), email.body) if email.has_dead_links else email.body
+    body = email.body
+    if email.has_dead_links:
+        note = rendering.fill("outbox/emails/dead_links", frame)
+        body = f"{note}\n\n{rendering.with_secrets_leading_to(reverse('home'), body)}"
     body += "\n\n" + rendering.fill("outbox/emails/foot", frame)
     message = EmailMultiAlternatives(
         subject=email.subject,
