@@ -257,7 +257,7 @@ def cancel(invoice, *, reason, posting_on=None, by):
     lock_parties(invoice, [recharge.creditor for recharge in invoice.recharges.for_listing()])
     list(invoice.recharges.order_by("pk").select_for_update(no_key=True))  # nobody records a payment meanwhile
     shares, paid = invoice.shares.by_member(), invoice.paid_lines.by_member()
-    recharges = invoice.recharges.for_listing()
+    recharges = invoice.recharges.for_listing().with_paid()
     _refuse(why_not_cancelled(invoice, recharges, by=by))
     if not reason.strip():
         raise ValidationError("Enter a reason for cancelling. The schools will see it.")

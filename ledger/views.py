@@ -350,7 +350,7 @@ def issue(request, invoice):
 @requires(Permission.INVOICE_CANCEL, on=SharedInvoice)
 def cancel(request, invoice):
     """Cancel issued recharges, and credit what was paid."""
-    recharges = invoice.recharges.for_listing()
+    recharges = invoice.recharges.for_listing().with_paid()
     told, _ = _who_is_told(invoice.shares.all(), recharges)
     closed = [school for school in schools_told(invoice.shares.all(), recharges) if is_deserted(school)]
     return form_page(

@@ -2,7 +2,6 @@
 
 from datetime import timedelta
 
-from django.apps import apps
 from django.db import models
 from django.db.models import Case, Count, ExpressionWrapper, F, Max, Min, OuterRef, Q, Subquery, Sum, Value, When
 from django.db.models.functions import Abs, Coalesce, NullIf, Sign
@@ -71,7 +70,7 @@ class RechargeQuerySet(ScopedQuerySet):
     def paid_lately(self):
         """Those that were paid, the latest first, with `paid_pence`."""
         paid = self.filter(left_pence=0, cancelled_at=None, included_in=None)
-        return paid.for_listing().order_by("-invoice__posting_on", "-pk")
+        return paid.for_listing().with_paid().order_by("-invoice__posting_on", "-pk")
 
     def unpaid(self):
         """Those of which something is still to be paid."""
@@ -127,12 +126,12 @@ class RechargeQuerySet(ScopedQuerySet):
         return self.filter(**{f"creditor_{side_of(creditor)}": creditor}).aggregate(n=Max("number", default=0))["n"]
 
     def for_guard(self):
-        return super().for_guard().select_related("invoice__group", "debtor_school", "creditor_school").with_paid()
+        return super().for_guard().select_related("invoice__group", "debtor_school", "creditor_school")
 
     def for_listing(self):
-        """The oldest first, with what `status` needs."""
+        """The oldest first."""
         rows = self.select_related("invoice__group", "invoice__cancels", "invoice__credit_note", *PARTIES)
-        return rows.with_paid().order_by("invoice__posting_on", "invoice_id", "pk")
+        return rows.order_by("invoice__posting_on", "invoice_id", "pk")
 
     def issued_in(self, year):
         """Those with a posting date in `year`."""
@@ -172,8 +171,7 @@ class RechargeQuerySet(ScopedQuerySet):
         shared = ["invoice__group", *(models.Prefetch(side, schools) for side in ("debtor_school", "creditor_school"))]
         joined = ("invoice__decision", "invoice__cancels", "invoice__credit_note")
         joined += ("included_in", "debtor_fund", "creditor_fund")
-        rows = self.select_related(*joined).prefetch_related(*shared).with_paid()
-        return rows.order_by("-invoice__posting_on", "-pk")
+        return self.select_related(*joined).prefetch_related(*shared).order_by("-invoice__posting_on", "-pk")
 
     def for_paying(self):
         """What should be paid first before the rest."""
@@ -196,9 +194,8 @@ class RechargeQuerySet(ScopedQuerySet):
 
     def with_paid(self):
         """With `paid_pence`: the payments that count, negative where the creditor gave money back."""
-        payments = apps.get_model("ledger", "Payment").objects.confirmed().filter(recharge=OuterRef("pk"))
-        paid = payments.values("recharge").annotate(pence=Sum("amount_pence")).values("pence")
-        return self.annotate(paid_pence=Coalesce(Subquery(paid), 0))
+        counts = Q(payments__confirmed_at__isnull=False, payments__undone_at__isnull=True)
+        return self.annotate(paid_pence=Sum("payments__amount_pence", filter=counts, default=0))
 
 
 class Recharge(models.Model):
@@ -408,13 +405,13 @@ class Recharge(models.Model):
     @property
     def status(self):
         """Such as Paid, Cancelled, To be confirmed, Late or To pay; "£114.29 left" if that is less than it was of.
-        Needs the invoice's `credit_note`, and `with_paid()` to know that only part of it was paid."""
+        Needs the invoice's `credit_note`."""
         if self.cancelled_at or (self.included_in_id and self.is_cancelled):
             return "Cancelled"
         if self.included_in_id:
             return "Deducted" if self.payable_pence < 0 else "Included in another"
         if not self.left_pence:
-            return "Paid, then cancelled" if self.is_cancelled else self._how_settled
+            return "Paid, then cancelled" if self.is_cancelled else "Paid"
         if not self.unrecorded_pence:
             return "To be confirmed"
         if not self.due_on:
@@ -422,9 +419,3 @@ class Recharge(models.Model):
         if self.days_late:
             return "Late"
         return "To pay" if self.left_pence == self.payable_pence else f"{self.left} left"
-
-    @property
-    def _how_settled(self):
-        if not 0 < abs(getattr(self, "paid_pence", 0)) < abs(self.payable_pence):
-            return "Paid"
-        return "Part paid, rest deducted" if self.payable_pence < 0 else "Part paid, rest credited"

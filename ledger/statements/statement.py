@@ -63,7 +63,7 @@ def years(school, today):
 def in_rows(ids):
     """The recharges with these `ids`, the latest first, with no more than a row of the page shows."""
     rows = Recharge.objects.these(ids).select_related("invoice__credit_note", "included_in", *PARTIES).only(*IN_ROWS)
-    return rows.with_paid().order_by("-invoice__posting_on", "-pk")
+    return rows.order_by("-invoice__posting_on", "-pk")
 
 
 class Statement:

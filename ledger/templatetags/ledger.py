@@ -16,8 +16,6 @@ KINDS = {
     "Agreed": "yes",
     "Issued": "info",
     "Paid": "yes",
-    "Part paid, rest credited": "yes",
-    "Part paid, rest deducted": "yes",
     "Cancelled": "away",
     "Paid, then cancelled": "away",
     "Credit": "away",

@@ -10,8 +10,7 @@ from django.urls import reverse
 
 from common.todo import AT_MOST
 from ledger import actions
-from ledger.corrections.actions import correct
-from ledger.payments.actions import confirm, record
+from ledger.payments.actions import record
 from tests import factories
 from tests.ledger.pages import page
 from tests.pages import queries, text, words
@@ -135,20 +134,3 @@ def test_home_and_costs_add_an_invoice_to_the_same_group(seven, sign_in):
 
     for url in "/", reverse("ledger:list"):
         assert page("draft", seven.cluster) in text(sign_in(seven.organiser).get(url))
-
-
-@pytest.mark.parametrize(("paid", "status"), [(40_00, "Part paid, rest credited"), (100_00, "Paid")])
-def test_a_recharge_is_paid_only_if_all_of_it_was(seven, sign_in, paid, status):
-    client, school = sign_in(seven.heads[1]), seven.schools[1]
-    invoice = seven.issued(net_pence=100_00, vat_pence=0, parts={school: 1})
-    recharge = invoice.recharges.get()
-    confirm(record(recharge, pence=paid, reference="J1", by=seven.heads[1]), by=seven.heads[0])
-    seven.issued(correct(invoice, parts={school: 1}, totals=(40_00, 0), reason="Discount", by=seven.organiser))
-
-    urls = [reverse(f"ledger:{name}", args=[school.pk]) for name in ("statement", "statement_csv")]
-    urls += [reverse("ledger:owed") + "?show=paid", recharge.get_absolute_url(), invoice.get_absolute_url()]
-
-    for url in urls:
-        shown = client.get(url).text
-        assert status in shown
-        assert ("Part paid" in shown) == (status != "Paid")

@@ -47,7 +47,7 @@ def test_the_list_of_what_is_paid_has_the_amount_that_was_paid(seven, read):
     corrected(invoice, seven, 70_000)
     seven.pay(owed_for(invoice, seven))
 
-    assert "£100.00 Part paid, rest credited" in read(reverse("ledger:owed", query={"show": "paid"}))
+    assert "£100.00 Paid" in read(reverse("ledger:owed", query={"show": "paid"}))
 
 
 def test_a_corrected_share_says_all_that_is_left_and_that_it_was_corrected(seven, read):
