@@ -140,7 +140,7 @@ def why_closed(share):
     if share.invoice.is_withdrawn:
         return "This shared invoice was withdrawn, so there is nothing to agree."
     if not share.needs_agreement:
-        return "This school won’t be asked to pay anything, so there’s nothing to agree."
+        return "This school doesn’t need to agree its share."
     return "" if share.invoice.is_asked else "The schools haven’t been asked yet. You get an email when they are."
 
 

@@ -251,5 +251,5 @@ def test_the_school_that_paid_the_supplier_is_not_told_that_its_share_is_nothing
 
     opened = words(sign_in(seven.heads[0]).get(page("agree", share)))
 
-    assert "won’t be asked to pay anything, so there’s nothing to agree" in opened
+    assert "doesn’t need to agree its share" in opened
     assert "share is £0.00" not in opened
