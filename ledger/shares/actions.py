@@ -139,6 +139,8 @@ def why_closed(share):
         return "The recharges are issued, so the answer can’t be changed any more."
     if share.invoice.is_withdrawn:
         return "This shared invoice was withdrawn, so there is nothing to agree."
+    if not share.needs_agreement and not share.gross_pence:
+        return "This share is £0.00, so there’s nothing to agree."
     if not share.needs_agreement:
         return "This school doesn’t need to agree its share."
     return "" if share.invoice.is_asked else "The schools haven’t been asked yet. You get an email when they are."
