@@ -17,7 +17,7 @@ def test_a_school_does_not_escape_a_refund_by_undoing_the_payment(seven, sign_in
     seven.issued(correct(invoice, parts={paid: 1}, reason="It didn’t take part", by=seven.organiser))
     client, url = sign_in(seven.heads[0]), page("undo_payment", payment)
 
-    client.post(url, hidden(client.get(url)) | {"reason": "It never came", "refund": "deduct"})
+    client.post(url, hidden(client.get(url)) | {"reason": "It never came"})
 
     assert list(Recharge.objects.order_by("pk").values_list("left_pence", flat=True)) == [100_00, -100_00]
     sums = Statement(payer, years(payer, timezone.localdate())[0]).sums
