@@ -13,7 +13,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from accounts import organisations
-from accounts.models import FREED, Invitation, User
+from accounts.models import ERASED, FREED, Invitation, User
 from outbox.models import Email, label_of
 
 TOKEN_BYTES = 32
@@ -51,6 +51,8 @@ def person_at(email, name):
     email = User.objects.normalize_email(email)
     if len(email) > User._meta.get_field("email").max_length:
         raise ValidationError("That email address is too long.", code="email")
+    if email.endswith((ERASED, FREED)):  # whoever took one could keep a person from being erased
+        raise ValidationError("That address can’t receive emails.", code="email")
     # Found and locked in one query: while we wait for the lock, the address may be freed or changed.
     user, _ = User.objects.select_for_update(no_key=True).get_or_create(
         email=email, defaults={"name": name.strip(), "is_active": False, "password": make_password(None)}

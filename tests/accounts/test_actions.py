@@ -60,6 +60,12 @@ def test_invite_refuses_someone_whose_account_was_closed(inviter):
         actions.invite("gone@mossbank.example", "Head teacher", purpose=HEAD, by=inviter)
 
 
+@pytest.mark.parametrize("domain", ["erased.invalid", "FREED.invalid"])
+def test_nobody_takes_the_address_that_someone_gets_when_they_are_erased_or_theirs_is_freed(inviter, domain):
+    with pytest.raises(ValidationError, match="can’t receive emails"):
+        actions.invite(f"{inviter.pk}@{domain}", "Clerk", purpose=HEAD, by=inviter)
+
+
 def test_a_person_invited_to_two_posts_may_use_either_link_once(inviter):
     user, first = actions.invite("two@moss.example", "Clerk", purpose="clerk at Moss Bank", by=inviter)
     same, second = actions.invite("two@moss.example", "", purpose="clerk at Brook Lane", by=inviter)
