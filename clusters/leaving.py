@@ -82,6 +82,11 @@ def next_terms(post):
     return same.to_come().filter(starts_on__gt=post.starts_on).order_by("starts_on")
 
 
+def jobs_kept_at_school(post):
+    """The other jobs that the person of `post` has at its school, and that don't end with it."""
+    return Post.objects.at_same_school(post).exclude(pk__in=next_terms(post)).order_by("pk")
+
+
 def offices_that_end_with(post):
     """The jobs in groups that the person of `post` has only because of that job at a school or a council."""
     offices = Post.objects.not_ended().accepted().filter(user=post.user_id, group__in=groups_left_with(post))

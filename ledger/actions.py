@@ -105,7 +105,7 @@ def redraft(invoice, *, parts, payers, file=None, by, seen=None):
     shares, paid = new_shares(invoice, parts), paid_lines(invoice, payers)
     for share in shares:
         if (old := stored.get(share.school)) and old.net_pence == share.net_pence:
-            share.pupils = old.pupils  # they don't explain any other amount
+            share.pupils = old.pupils  # the number of pupils only explains the amount that it gave
     before.paid_lines.all().delete()
     with constraints.checked(SharedInvoice):
         invoice.save()

@@ -23,6 +23,7 @@ logger = logging.getLogger(__name__)
 
 URGENT_LINE = "outbox/emails/line"
 HAS_PUBLIC_PAGE = "clusters.group:"
+"""How `News.about` begins for a group, whose page anyone can open."""
 A_SECOND_PRESS = timedelta(hours=1)
 
 

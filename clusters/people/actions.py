@@ -84,7 +84,7 @@ def hand_over(post, to, *, note="", by):
 def found(group, *, by):
     """Make `by`, who starts the new `group`, its organiser: until they leave, if they have given notice."""
     post = Post(group=group, user=by, job=Job.ORGANISER, accepted_at=timezone.now())
-    until = f", until {dates.day(post.last_day)}" if _end_with_school_job(post) else ""
+    until = f", until {dates.day(post.last_day)}" if _end_with_job(post) else ""
     constraints.save(post)
     _record(f"started the group as its organiser{until}", post, by=by)
     return post
@@ -146,7 +146,7 @@ def accept(post, *, by):
         post.starts_on = former.ends_on = timezone.localdate()
         former.save(update_fields=["ends_on"])
     post.accepted_at = timezone.now()
-    is_cut_short = post.group_id and _end_with_school_job(post)
+    is_cut_short = post.group_id and _end_with_job(post)
     post.save()
     outbox.withdraw(about=post)
     until = f", until {dates.day(post.last_day)}" if is_cut_short else ""
@@ -162,8 +162,8 @@ def accept(post, *, by):
     return post
 
 
-def _end_with_school_job(post):
-    """Let `post`, in a group, end when its person leaves the group's schools, as if they had accepted it before
+def _end_with_job(post):
+    """Let `post`, in a group, end when its person leaves its schools or council, as if they had accepted it before
     giving notice. Returns whether that shortens it. Raises ValidationError if no day would be left."""
     gone, place = leaving.end_of_offer(post)
     if not gone or (post.ends_on and post.ends_on <= gone):

@@ -121,7 +121,7 @@ def lapses(office, school):
     """The person of `office` and those who look after its group hear that it will end, because `school` has closed."""
     last_day = office.lapses_on - timedelta(days=1)
     said = {"office": office, "school": school, "last_day": last_day}
-    said["governors_count"] = leaving.seats_governors(office.group)
+    said["seats_governors"] = leaving.seats_governors(office.group)
     outbox.send("clusters/people/emails/lapses", to=[office.user], about=office, **said)
     line = f"{school} has closed, so {office.user}’s last day as {office.job_in_text} is {dates.day(last_day)}"
     _tell_who_looks_after(f"{line}, unless they take up a role at one of the group’s schools", office, by=None)

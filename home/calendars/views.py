@@ -27,14 +27,14 @@ def feed(request, token):
     if address is None or address.about:
         return HttpResponseNotFound()
     meetings = Meeting.objects.concerning(address.user).for_calendars()
-    work = list(events_of(address.user)) if address.is_shared else []
-    work += training.events_of(address.user) if address.has_places else []
-    etag = f'"{meetings.fingerprint()}{_fingerprint(work)}"'
+    others = list(events_of(address.user)) if address.is_shared else []
+    others += training.events_of(address.user) if address.has_places else []
+    etag = f'"{meetings.fingerprint()}{_fingerprint(others)}"'
     response = get_conditional_response(request, etag=etag)
     if response is None:
         # Meetings that they may only read don't make them busy.
         own = set(Meeting.objects.concerning(address.user, to_read=False).for_calendars().values_list("pk", flat=True))
-        events = [*(event_of(meeting, is_busy=meeting.pk in own) for meeting in meetings), *work]
+        events = [*(event_of(meeting, is_busy=meeting.pk in own) for meeting in meetings), *others]
         file = calendars.published(events, name=settings.PORTAL_NAME, remind=RemindForm(request.GET).minutes)
         response = HttpResponse(file, content_type=TEXT_CALENDAR)
     response["ETag"], response["Cache-Control"] = etag, "private"

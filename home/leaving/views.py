@@ -138,7 +138,7 @@ def _ending(post, *, by):
         last.append("Open invitations sent in this role stop working. Another officer can send them again")
     if post.school_id and _is_shared_through(post):
         last.append("The timetable shared with other schools ends too. They would have to agree a new one")
-    for each in Post.objects.that_follow(post).select_related("school").order_by("pk") if post.school_id else ():
+    for each in Post.objects.that_follow(post).select_related("school").order_by("pk"):
         day = dates.day(each.starts_on - timedelta(days=1))
         last.append(f"If the last day is before {day}, the same role at {each.school} won’t begin")
     if post.user == by:
@@ -177,8 +177,7 @@ def _other_roles(post, *, by):
     if post.authority_id:
         others = leaving.offices_in_groups_of_council(post)
     else:
-        here = Post.objects.at_same_school(post).exclude(pk__in=leaving.next_terms(post)).order_by("pk")
-        others = [*here, *leaving.offices_in_groups_of_school(post)]
+        others = [*leaving.jobs_kept_at_school(post), *leaving.offices_in_groups_of_school(post)]
     for each in dict.fromkeys([*ending, *others]):
         if not by.has_perm(Permission.POST_VIEW, each):
             continue

@@ -2,31 +2,16 @@
 
 from datetime import UTC, date, datetime
 
-import pytest
-from django.utils import timezone
-
 from meetings.models import Answer
 from tests import factories
 from tests.pages import confirm, day_in, send, words
 from tests.training.conftest import draft, now, on, opened
-from training.models import Course, Place
-from training.places import actions as places
+from tests.training.named_place import place
+from training.models import Place
 
-__all__ = ["draft", "now", "on", "opened"]
+__all__ = ["draft", "now", "on", "opened", "place"]
 
 STAYS = "Managing safely, Thursday 21 January: your place stays booked."
-
-
-@pytest.fixture
-def place(cast, opened, on):
-    """The place of Moss Bank's head teacher on a confirmed course, on 14 and 21 January."""
-    days = [[each.starts_at, each.ends_at] for each in (on(14), on(21))]
-    course = opened(on(14, days=days, ends_at=days[1][1]), minimum=1)
-    (place,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
-    place.person = cast.member
-    places.name(place, by=cast.sbm)
-    Course.objects.update(confirmed_at=timezone.now())
-    return place
 
 
 def away(client, first, last):

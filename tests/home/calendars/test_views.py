@@ -11,23 +11,11 @@ from meetings.models import CalendarAddress
 from tests.pages import queries, text
 from tests.training.conftest import draft, now, on, opened
 from tests.training.events.typed import publish
+from tests.training.named_place import place
 from training.models import Course, Place, Session
-from training.places import actions as places
 from training.tickets import actions as tickets
 
-__all__ = ["draft", "now", "on", "opened"]
-
-
-@pytest.fixture
-def place(cast, opened, on):
-    """The place of Moss Bank's head teacher on a confirmed course, on 14 and 21 January."""
-    days = [[each.starts_at, each.ends_at] for each in (on(14), on(21))]
-    course = opened(on(14, days=days, ends_at=days[1][1]), minimum=1)
-    (place,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
-    place.person = cast.member
-    places.name(place, by=cast.sbm)
-    Course.objects.update(confirmed_at=timezone.now())
-    return place
+__all__ = ["draft", "now", "on", "opened", "place"]
 
 
 def feed_of(user):
