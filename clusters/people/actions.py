@@ -236,8 +236,9 @@ def why_not_resent(post, *, by):
 
 
 @transaction.atomic
-def end(post, *, ends_on=None, leaves_nobody=False, by):
+def end(post, *, ends_on=None, leaves_nobody=False, next_terms=(), by):
     """End `post`: `ends_on` (today) is the first day on which the person no longer has the job, and they are told.
+    The email also names the `next_terms` that were called off with it.
 
     One that was not accepted is withdrawn instead. Raises ValidationError if it ended, or ends by that day, already;
     and if its group would have no organiser, unless `leaves_nobody` says that an officer means it."""
@@ -262,7 +263,7 @@ def end(post, *, ends_on=None, leaves_nobody=False, by):
         )
     is_called_off = post.is_to_come and ends_on == post.starts_on
     _stop(post, ends_on, by=by)
-    emails.ended(post, is_called_off=is_called_off, by=by)
+    emails.ended(post, is_called_off=is_called_off, next_terms=next_terms, by=by)
 
 
 @transaction.atomic
@@ -278,15 +279,18 @@ def leave(post, *, successors, ends_on=None, note=None, by):
     list(Group.objects.locked().filter(pk__in=post.user.posts.not_ended().values("group")).order_by("pk"))
     tomorrow = timezone.localdate() + timedelta(days=1)  # whoever leaves today has worked today
     moves = Post.objects.that_follow(post).filter(starts_on__gt=max(ends_on or tomorrow, tomorrow))
-    for each in [*leaving.next_terms(post), *moves]:
+    next_terms = list(leaving.next_terms(post))
+    for each in next_terms:
+        _call_off(each, by=by)
+    for each in moves:
         end(each, by=by)
     offices = list(leaving.offices_that_end_with(post))
     is_saved = ends_on and ends_on > timezone.localdate() and Post.objects.locked(post).ends_on == ends_on
     if is_saved:  # only the note or the successors change, or a governor leaves when their term ends
         if Post.objects.filter(pk=post.pk, notice_at=None).update(notice_at=timezone.now()):
-            emails.ended(post, by=by)
+            emails.ended(post, next_terms=next_terms, by=by)
     else:
-        end(post, ends_on=ends_on, by=by)
+        end(post, ends_on=ends_on, next_terms=next_terms, by=by)
     post = Post.objects.locked(post)
     if note is not None:
         post.note = note
@@ -303,6 +307,15 @@ def leave(post, *, successors, ends_on=None, note=None, by):
             _refuse_outsider(office.group, to)
             _refuse_second_successor(office)
             _offer(Post(user=to, group=office.group, job=office.job, starts_on=day, replaces=office), by=by)
+
+
+def _call_off(term, *, by):
+    """End `term` before it begins, without an email of its own. The caller's copy keeps its first day."""
+    term = Post.objects.locked(term)
+    if term.accepted_at:
+        _stop(term, term.starts_on, by=by)
+    else:
+        withdraw(term, by=by)
 
 
 def _stop(post, ends_on, *, keeps_successor=False, by):

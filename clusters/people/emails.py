@@ -108,13 +108,13 @@ def leader_joined(post, to, *, by):
     outbox.send("clusters/people/emails/leader_joined", to=to, about=post, by=by, reply_to="", **said)
 
 
-def ended(post, *, is_called_off=False, by):
+def ended(post, *, is_called_off=False, next_terms=(), by):
     """The person whose post someone else ended, or called off before it began, learns how that can be undone."""
     heading = f"{'You’re no longer' if post.is_over else 'Your last day as'} {post.title}"
     if is_called_off:
         heading = f"You won’t be {post.title}"
     said = {"post": post, "heading": heading, "is_called_off": is_called_off, "role": members.job_title_of(by)}
-    outbox.send("clusters/people/emails/ended", to=[post.user], about=post, by=by, **said)
+    outbox.send("clusters/people/emails/ended", to=[post.user], about=post, by=by, next_terms=next_terms, **said)
 
 
 def lapses(office, school):

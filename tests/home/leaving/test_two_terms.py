@@ -51,3 +51,13 @@ def test_a_term_that_was_offered_after_someone_resigned_stands(cast, first, sign
     submit(client, "end_post", first.pk, **day_in("last_on", date(2026, 11, 23)))
 
     assert list(cast.governor.posts.not_ended()) == [second]
+
+
+@pytest.mark.parametrize("last_on", [date(2026, 11, 23), date(2026, 12, 31)])
+def test_one_email_tells_them_of_both_terms(cast, first, sign_in, emails_to, last_on):
+    factories.post(cast.governor, cast.moss_bank, Job.GOVERNOR, RENEWED_ON)
+
+    submit(sign_in(cast.officer), "end_post", first.pk, **day_in("last_on", last_on))
+
+    (email,) = emails_to(cast.governor)
+    assert "Your next term, from Friday 1 January 2027, won’t begin." in email.text
