@@ -155,18 +155,19 @@ def _carries_on(job, group, posts, *, since):
     return job.school_id in Succession.objects.former_schools(list(elsewhere.values_list("school", flat=True)))
 
 
-def why_organiser_is_needed(post):
-    """Says so if ending `post` today leaves its group without an organiser, now or once the others have left."""
+def why_organiser_is_needed(post, *, reader):
+    """Tells `reader` if ending `post` today leaves its group without an organiser, now or once the others have left."""
     if post.job != Job.ORGANISER or not post.accepted_at or post.is_over:
         return ""
     nobody_from = today = timezone.localdate()
     for other in Post.objects.not_ended().accepted().beside(post):
         if other.starts_on <= nobody_from:
             nobody_from = max(nobody_from, _expected_end(other))
+    who, who_is = ("you", "You’re") if post.user == reader else (post.user, f"{post.user} is")
     if nobody_from == today:
-        return f"{post.user} is the last organiser of {post.group}."
+        return f"{who_is} the last organiser of {post.group}."
     if post.is_held and nobody_from < _expected_end(post):
-        return f"Without {post.user}, {post.group} would have no organiser from {dates.day(nobody_from)}."
+        return f"Without {who}, {post.group} would have no organiser from {dates.day(nobody_from)}."
     return ""
 
 

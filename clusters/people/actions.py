@@ -256,7 +256,7 @@ def end(post, *, ends_on=None, leaves_nobody=False, next_terms=(), by):
         raise ValidationError(already_ended(post))
     if post.job == Job.OFFICER and list(members.officers_of(post.authority)) == [post.user]:
         raise ValidationError(f"{post.user} is the last governance officer. Invite another one first.")
-    if (needed := leaving.why_organiser_is_needed(post)) and not leaves_nobody:
+    if (needed := leaving.why_organiser_is_needed(post, reader=by)) and not leaves_nobody:
         raise ValidationError(
             f"{needed} Hand over, or appoint another organiser first. "
             "Only a governance officer can leave the group without one."

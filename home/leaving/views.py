@@ -31,7 +31,8 @@ def end_post(request, post):
         raise PermissionDenied
     if post.accepted_at and post.school_id:
         return _leave(request, post)
-    needed, is_officer = leaving.why_organiser_is_needed(post), request.user.has_perm(Permission.AREA_RUN, post)
+    needed = leaving.why_organiser_is_needed(post, reader=request.user)
+    is_officer = request.user.has_perm(Permission.AREA_RUN, post)
     refusal = f"This ended on {dates.day(post.ends_on)}." if post.is_over else ""
     if needed and not is_officer:
         refusal = _how_to_replace(post, needed, by=request.user)

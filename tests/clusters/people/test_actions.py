@@ -289,7 +289,7 @@ def test_what_someone_offered_there_ends_with_their_own_post(cast, invite):
 def test_the_last_organiser_leaves_nobody_behind_only_where_an_officer_means_it(cast, invite, organising):
     invite(cast.cluster, job=Job.ORGANISER)  # who has not joined organises nothing yet
 
-    with pytest.raises(ValidationError, match="is the last organiser of North cluster"):
+    with pytest.raises(ValidationError, match="You’re the last organiser of North cluster"):
         actions.end(organising, by=cast.organiser)
 
     actions.end(organising, leaves_nobody=True, by=cast.officer)

@@ -270,8 +270,9 @@ def test_the_last_organiser_learns_what_to_do_first_and_an_officer_may_mean_it(c
     page, officer = at("end_post", organising), sign_in(cast.officer)
 
     shown = text(sign_in(cast.organiser).get(page))
-    assert "is the last organiser of North cluster" in shown
+    assert "You’re the last organiser of North cluster" in shown
     assert at("hand_over", organising) in shown
+    assert f"{cast.organiser} is the last organiser of North cluster" in text(officer.get(page))
 
     send(officer, page)
     assert not Post.objects.get(pk=organising.pk).is_over

@@ -27,10 +27,11 @@ def test_they_find_someone_first_unless_an_officer_means_it(cast, office, sign_i
 
     shown = words(sign_in(cast.member).get(page))
 
-    assert f"Without {cast.member}, North cluster would have no organiser from Friday 1 January 2027" in shown
+    assert "Without you, North cluster would have no organiser from Friday 1 January 2027" in shown
     assert "last organiser" not in shown
-    with pytest.raises(ValidationError, match="would have no organiser from Friday 1 January 2027"):
+    with pytest.raises(ValidationError, match=r"Without you, .* would have no organiser from Friday 1 January 2027"):
         people.end(office, by=cast.member)
+    assert f"Without {cast.member}, North cluster would have no" in words(sign_in(cast.officer).get(page))
     send(sign_in(cast.officer), page, leaves_nobody="on")
     assert Post.objects.get(pk=office.pk).is_over
 
