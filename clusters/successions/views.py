@@ -85,8 +85,8 @@ def _if_confirmed(school, plan):
         elsewhere,
         "Recharges and staff qualifications stay with the old school. If it closes, its head teacher and business "
         "manager keep their roles there for about 4 months, to finish its business",
-        "People who move keep their roles in groups. Anyone else loses them once the old school has closed, after "
-        "4 weeks’ notice",
+        "People keep their roles in a group if they move, or have another job at one of its schools or its council. "
+        "Anyone else loses them once the old school has closed, after 4 weeks’ notice",
         "Contracts, shared staff and what it lends stop when it closes. The new school can take them up itself",
         "Places on courses and panels, bookings and awards don’t move. The groups’ organisers are told. Places and "
         "bookings that are still to come when the old school’s leaders have left are cancelled",

@@ -184,4 +184,5 @@ def test_the_page_warns_of_a_link_that_points_back(cast, academy, sign_in):
 def test_the_page_says_who_loses_their_roles_in_groups(sign_in, succession, cast):
     shown = words(sign_in(cast.officer).get(succession.get_absolute_url()))
 
+    assert "if they move, or have another job at one of its schools or its council. Anyone else" in shown
     assert "Anyone else loses them once the old school has closed, after 4 weeks’ notice" in shown
