@@ -316,6 +316,8 @@ class SharedInvoice(models.Model):
         if self.split == self.Split.EQUAL:
             return self.get_split_display()
         day = dates.short_day(self.weights_on) if self.weights_on else ""
+        if day and self.is_fee:  # after a list of rates, a date alone means nothing
+            day = f"using figures from {day}"
         split, source = self.get_split_display(), ", ".join(filter(None, [self.weights_source, day]))
         if source.startswith(split.removeprefix("By ").removeprefix("use: ")):  # the source already names the split
             return f"By {source}"

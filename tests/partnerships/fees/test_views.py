@@ -96,6 +96,14 @@ def test_a_new_title_keeps_the_rates_on_the_invoice(cast, collect, sign_in):
     assert invoice.weights_source == before
 
 
+def test_why_says_what_the_date_of_a_fee_is(cast, collect, sign_in):
+    share = collect().invoice.shares.get(school=cast.moss_bank)
+
+    shown = text(sign_in(cast.member).get(share.get_absolute_url()))
+
+    assert "using figures from 15 January 2026" in shown
+
+
 def test_the_total_of_a_fee_follows_its_corrections(cast, collect, sign_in, partnership):
     def issued(invoice):
         said = {"agreed_at": timezone.now(), "given_by": cast.lead}
