@@ -329,6 +329,8 @@ def issue(request, invoice):
     if invoice.corrects_id:
         owes = f"Schools that pay more owe the difference to {payee}, who refunds the others"
     told, _ = _who_is_told(shares, recharges)
+    only_credits = recharges and all(each.is_credit for each in recharges)
+    news = "about its credit" if only_credits else "what it owes and who to pay"
     return form_page(
         request,
         IssueForm(request.POST or None, invoice=invoice),
@@ -342,7 +344,7 @@ def issue(request, invoice):
         shows=(checksum(invoice.version, lead), HAS_CHANGED),
         refusal=refusal,
         button="Issue the recharges",
-        done="The recharges have been issued. We’re telling each school what it owes and who to pay.",
+        done=f"The recharges have been issued. We’re telling each school {news}.",
         back=invoice,
     )
 

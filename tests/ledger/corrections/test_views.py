@@ -311,3 +311,16 @@ def test_a_school_that_only_shares_the_correction_and_leaves_is_not_led_nowhere(
         assert "number 1" in words(head.get(address))
         assert (link in text(head.get(address)), link in text(organiser.get(address))) == (False, True)
     assert why_not_issued(change, [share]).endswith("withdraw this correction, make it again and leave it out.")
+
+
+@pytest.mark.parametrize(
+    ("net", "said"), [(1000_00, "each school about its credit."), (1500_00, "each school what it owes and who to pay.")]
+)
+def test_issuing_says_that_schools_owe_only_if_they_do(seven, sign_in, invoice, net, said):
+    change = correct(invoice, parts=seven.parts, totals=(net, net // 5), reason="Price", by=seven.organiser)
+    if change.shares.needing_agreement():
+        seven.agreed(change)
+
+    issued = submit(sign_in(seven.organiser), "ledger:issue", change.pk)
+
+    assert f"We’re telling {said}" in words(issued)
