@@ -90,12 +90,12 @@ def test_the_owner_hears_once_that_the_insurance_runs_out(cast, share, emails_to
     share(gates=dict.fromkeys(["insurance", "permit"], date(2027, 8, 31)))
     heard = []
 
-    for day in ("07-31", "08-01", "08-02"):
+    for day in ("07-31", "08-01", "08-02", "08-31", "09-01"):
         now.move_to(f"2027-{day}T10:00Z")
         tasks.remind_of_papers()
         heard.append([email.subject for email in emails_to(cast.lender)])
 
-    assert heard == [[], *[["Papers for Minibus run out on Tuesday 31 August 2027"]] * 2]
+    assert heard == [[], *[["Papers for Minibus run out on Tuesday 31 August 2027"]] * 4]
 
 
 def test_someone_who_is_no_longer_shared_is_listed_for_their_schools(cast, sign_in, now):
