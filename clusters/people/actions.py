@@ -255,7 +255,8 @@ def end(post, *, ends_on=None, leaves_nobody=False, next_terms=(), by):
     if post.ends_on and post.ends_on <= ends_on:
         raise ValidationError(already_ended(post))
     if post.job == Job.OFFICER and list(members.officers_of(post.authority)) == [post.user]:
-        raise ValidationError(f"{post.user} is the last governance officer. Invite another one first.")
+        who_is = "You’re" if post.user == by else f"{post.user} is"
+        raise ValidationError(f"{who_is} the last governance officer. Invite another one first.")
     if (needed := leaving.why_organiser_is_needed(post, reader=by)) and not leaves_nobody:
         raise ValidationError(
             f"{needed} Hand over, or appoint another organiser first. "
@@ -312,10 +313,10 @@ def leave(post, *, successors, ends_on=None, note=None, by):
 def _call_off(term, *, by):
     """End `term` before it begins, without an email of its own. The caller's copy keeps its first day."""
     term = Post.objects.locked(term)
-    if term.accepted_at:
-        _stop(term, term.starts_on, by=by)
-    else:
+    if not term.accepted_at:
         withdraw(term, by=by)
+    elif not term.is_over:
+        _stop(term, term.starts_on, by=by)
 
 
 def _stop(post, ends_on, *, keeps_successor=False, by):

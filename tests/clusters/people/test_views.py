@@ -300,7 +300,7 @@ def test_the_pages_take_few_queries(cast, sign_in, organising, at_school, in_gro
 def test_officers_appoint_and_remove_fellow_officers_but_never_the_last(cast, sign_in):
     officer, page = sign_in(cast.officer), reverse("clusters:officers", args=[cast.ashworth.code])
     own = at("end_post", cast.officer.posts.get())
-    assert "is the last governance officer. Invite another one first" in text(send(officer, own))
+    assert "You’re the last governance officer. Invite another one first" in text(send(officer, own))
 
     assert officer.get(page).context["back_url"] == cast.ashworth.get_absolute_url()
     assert confirm(officer, send(officer, page, **filled(job=Job.OFFICER))).request["PATH_INFO"] == page

@@ -1,14 +1,17 @@
 """A governor whose next term of office was entered as a second role."""
 
 from datetime import date
+from functools import partial
 
 import pytest
 from django.urls import reverse
 
-from clusters.models import Post
+from clusters.models import HistoryLine, Post
+from clusters.people import actions as people
 from clusters.permissions.table import Job
 from tests import factories
 from tests.pages import day_in, press, submit, words
+from tests.together import overlapping
 
 RENEWED_ON = date(2027, 1, 1)
 
@@ -61,3 +64,13 @@ def test_one_email_tells_them_of_both_terms(cast, first, sign_in, emails_to, las
 
     (email,) = emails_to(cast.governor)
     assert "Your next term, from Friday 1 January 2027, won’t begin." in email.text
+
+
+@pytest.mark.django_db(transaction=True)
+def test_two_who_remove_a_governor_at_once_call_off_the_next_term_once(cast, first, emails_to):
+    factories.post(cast.governor, cast.moss_bank, Job.GOVERNOR, RENEWED_ON)
+    leave = partial(people.leave, first, successors={}, ends_on=RENEWED_ON, by=cast.officer)
+
+    overlapping(leave, leave)
+
+    assert HistoryLine.objects.count() == len(emails_to(cast.governor)) == 1
