@@ -90,6 +90,7 @@ def test_an_email_that_was_waiting_has_no_link_that_no_longer_works(cast, meetin
     (sent,) = [each for each in mail.outbox if each.to == [NEW] and "Heads" in each.subject]
     assert "/answer/" not in sent.body + sent.alternatives[0].content
     assert sent.body.startswith("Your email address has changed since we wrote this")
+    assert "you’ll need to sign in to answer, even if it says otherwise below" in sent.body
     assert meeting.get_absolute_url() in sent.body
 
 
