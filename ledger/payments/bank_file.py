@@ -120,6 +120,7 @@ def _lines(numbered, heading, *, separator):
             left_out.append(number)
     if separator == ",":
         _refuse_split_amounts(payments, heading, columns)
+        _refuse_moved_amounts(payments, heading, columns)
     return lines, left_out
 
 
@@ -169,6 +170,20 @@ def _split_amount(row, columns):
     """An amount of `row` and the cell after it, if together they read like "1,250.00"; otherwise None."""
     pairs = (",".join(row[column : column + 2]) for kind in AMOUNTS + LAST_RESORTS for column in columns[kind])
     return next(filter(SPLIT_AMOUNT.fullmatch, pairs), None)
+
+
+def _refuse_moved_amounts(rows, heading, columns):
+    """Raise ValidationError for a row with a cell too many if words come before the amounts: a comma in them moves what
+    was paid out into the column of what was paid in. `rows` is {number: row}."""
+    amounts = [column for kind in AMOUNTS + LAST_RESORTS for column in columns[kind]]
+    if not any(column < max(amounts) for column in columns["text"]):
+        return
+    first = min(amounts)
+    in_place = [row for row in rows.values() if not row[first].strip() or FIGURE.fullmatch(row[first])]
+    usual = max(len(heading), min(map(len, in_place), default=0))
+    for number, row in rows.items():
+        if len(row) > usual:
+            raise ValidationError(f"Line {number} has more columns than the heading. Take any comma out of its text")
 
 
 def _may_be_a_payment(row, columns, number):

@@ -420,3 +420,24 @@ def test_the_payments_may_follow_a_sheet_with_too_many_amounts():
     assert read(workbook(["Date", "Amount"], [DAY, 186], after=[budget]))[0][:2] == (DAY, 186_00)
     with pytest.raises(ValidationError, match="more than 30 columns of amounts"):
         read(workbook(["Notes"], after=[budget]))
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        "Date,Description,Paid out,Paid in\n14/01/2026,ST AIDANS, REFUND,408.34,",
+        "Date,Description,Paid out,Paid in\n14/01/2026,ST AIDANS, REFUND,408.34,\n15/01/2026,BANK FEE,5.00,",
+        "Date,Description,Paid out,Paid in\n14/01/2026,ST AIDANS, REFUND,408.34,,\n15/01/2026,BANK FEE,5.00,,",
+        "Date,Description,Amount,Balance\n14/01/2026,INVOICES 12, 13,50.00,900.00\n15/01/2026,BUS,5.00,905.00",
+    ],
+)
+def test_a_comma_in_the_text_that_moves_the_amount_is_refused(content):
+    with pytest.raises(ValidationError, match="Line 2 has more columns than the heading"):
+        read(content)
+
+
+@pytest.mark.parametrize("end", ["", ",", ",900.00"])
+def test_a_comma_in_quotation_marks_moves_nothing_however_the_lines_end(end):
+    content = f'Date,Description,Paid out,Paid in\n14/01/2026,"Hall, May",408.34,{end}\n14/01/2026,Bus,,5.00{end}'
+
+    assert read(content) == [(DAY, -408_34, "Hall, May"), (DAY, 5_00, "Bus")]
