@@ -48,6 +48,7 @@ def _differences_to_check(form, user):
     return {
         "title": "Check each difference",
         "lead": "",
+        "warnings": _vat_warnings(form),
         "about": "ledger/corrections/_differences.html",
         "rows": [
             ("Whole invoice", f"{pounds(net)} plus {pounds(vat)} VAT"),
@@ -61,6 +62,13 @@ def _differences_to_check(form, user):
         ],
         "button": "Save the correction",
     }
+
+
+def _vat_warnings(form):
+    """The form opens with the old VAT, which is easily left as it is."""
+    if form.cleaned_data["vat"] and "net" in form.changed_data and "vat" not in form.changed_data:
+        return [f"The cost has changed, but the VAT is still {pounds(form.cleaned_data['vat'])}. Is that right?"]
+    return []
 
 
 def _who_agrees(lines, asked, user):

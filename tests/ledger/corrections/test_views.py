@@ -69,6 +69,18 @@ def test_each_difference_is_checked_before_who_pays_more_is_asked(seven, sign_in
     assert [email.address for email in Email.objects.about(change)] == ["head@108.example"]
 
 
+@pytest.mark.parametrize(
+    ("net", "vat", "is_asked"), [("1250.00", "250", False), ("1,000", "200", False), ("1,100", "250.00", True)]
+)
+def test_vat_that_stays_when_the_cost_changes_is_pointed_out(seven, sign_in, invoice, typed, net, vat, is_asked):
+    client = sign_in(seven.organiser)
+
+    checked = client.post(page("correct", invoice), typed | {"net": net, "vat": vat})
+
+    assert ("The cost has changed, but the VAT is still £250.00" in words(checked)) == is_asked
+    assert "The correction is saved" in words(confirm(client, checked))
+
+
 def test_a_corrected_invoice_shows_what_each_school_shares_now(seven, sign_in, invoice, late):
     parts = dict.fromkeys([*seven.schools, late], 2)
     seven.issued(correct(invoice, totals=(100_000, 20_000), parts=parts, reason="A discount", by=seven.organiser))
