@@ -42,6 +42,7 @@ HEADER = ["Number", "Credits or corrects", "What was bought", "Status", "Invoice
 HEADER += ["CFR code", "Supplier", "Invoice number", "Net", "VAT", "Total", "Split", "Decision"]
 HEADER += ["Added by", "Issued by", "Why it cancels or corrects"]
 
+CORRECT_INSTEAD = "If only an amount is wrong, whoever added it or manages the group’s money can correct it instead."
 NOT_AGAIN = "The group is closed, so it can’t be added again"
 HAS_CHANGED = "Someone has just changed this shared invoice. Go back and check it first."
 
@@ -355,18 +356,20 @@ def cancel(request, invoice):
     recharges = invoice.recharges.for_listing().with_paid()
     told, _ = _who_is_told(invoice.shares.all(), recharges)
     closed = [school for school in schools_told(invoice.shares.all(), recharges) if is_deserted(school)]
+    refusal = refusals.why_not_cancelled(invoice, recharges, by=request.user)
     return form_page(
         request,
         CancelForm(
             request.POST or None, invoice=invoice, may_backdate=request.user.has_perm(Permission.INVOICE_ISSUE, invoice)
         ),
         lambda form: actions.cancel(invoice, **form.cleaned_data, by=request.user),
+        lead=CORRECT_INSTEAD if invoice.can_be_added_again and not refusal else "",
         warnings=[
             f"{school} has closed, so nobody there is told. Settle any payment or refund with its council or trust."
             for school in closed
         ],
         told=told,
-        refusal=refusals.why_not_cancelled(invoice, recharges, by=request.user),
+        refusal=refusal,
         stops=True,
         done=f"It’s been cancelled. We’re telling each {'open ' if closed else ''}school.",
         back=invoice,

@@ -321,6 +321,15 @@ def test_only_those_who_may_cancel_it_are_offered_to(seven, sign_in):
     assert "Cancel and credit it" not in payer
 
 
+def test_whoever_is_about_to_cancel_it_reads_who_can_correct_it_instead(seven, sign_in):
+    invoice, client = seven.issued(), sign_in(seven.heads[0])
+    assert "whoever added it or manages the group’s money can correct it" in words(client.get(page("cancel", invoice)))
+
+    actions.cancel(invoice, reason="Twice", by=seven.organiser)
+
+    assert "can correct it" not in words(client.get(page("cancel", invoice)))
+
+
 def made(seven):
     """{status: a shared invoice of two schools that has it}."""
     two = dict.fromkeys(seven.schools[:2], 1)
