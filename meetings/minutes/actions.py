@@ -29,7 +29,7 @@ from outbox import actions as outbox
 
 DAYS_TO_CORRECT = 10
 """School days in which people say what is wrong."""
-FINISH_ACTIONS = "Choose who does each action and by when. Then the minutes can go out."
+FINISH_ACTIONS = "Go back to the minutes and choose who does each action and by when. Then they can go out."
 HELD_OVER = "Held over to the next meeting"
 LONGEST_NOTE = Note._meta.get_field("text").max_length
 ITEM_HAS_MOVED = "Someone has removed this item, or held it over to the next meeting. Put “{}” under another."

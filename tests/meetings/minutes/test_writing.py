@@ -50,7 +50,7 @@ def test_an_action_is_kept_without_a_person_and_a_day_until_the_minutes_go_out(c
     refused = text(press(client, saved, do="finish"))
     assert "Ask for quotes" in refused
     assert "Still needs a person and a day" in refused
-    with pytest.raises(ValidationError, match="Choose who does each action"):
+    with pytest.raises(ValidationError, match="Go back to the minutes and choose who does each action"):
         send(begun, by=cast.organiser)
 
     change = press(client, saved, do=f"action-{item.pk}-{followup.pk}")
