@@ -44,6 +44,12 @@ def published(events, *, name, remind=""):
     return _file("PUBLISH", events, called, alarm=alarm if remind else [])
 
 
+def feed(events, *, name, remind=""):
+    """The same to subscribe to. Its entries have other ids than those in emails. Otherwise Thunderbird takes an
+    invitation for the subscribed entry: Accept then fails, and the answer never reaches us."""
+    return published([{**event, "UID": f"{event['UID']}-feed"} for event in events], name=name, remind=remind)
+
+
 def single(event, *, replies_to=""):
     """The text of a file that adds `event` to one's own calendar. With a name, Outlook would open it as a calendar
     of its own. `replies_to` is that of its `invitation`, which can then still move it."""

@@ -100,7 +100,7 @@ def feed(request, token):
     resource = address and Resource.objects.for_guard().labelled(address.about).first()
     if not (resource and address.user.has_perm(Permission.RESOURCE_VIEW, resource)):
         return HttpResponseNotFound()
-    file = calendars.published(map(emails.event_for_all, Booking.objects.around_now(resource)), name=str(resource))
+    file = calendars.feed(map(emails.event_for_all, Booking.objects.around_now(resource)), name=str(resource))
     return HttpResponse(file, content_type=TEXT_CALENDAR, headers={"Cache-Control": "private"})
 
 

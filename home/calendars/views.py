@@ -35,7 +35,7 @@ def feed(request, token):
         # Meetings that they may only read don't make them busy.
         own = set(Meeting.objects.concerning(address.user, to_read=False).for_calendars().values_list("pk", flat=True))
         events = [*(event_of(meeting, is_busy=meeting.pk in own) for meeting in meetings), *others]
-        file = calendars.published(events, name=settings.PORTAL_NAME, remind=RemindForm(request.GET).minutes)
+        file = calendars.feed(events, name=settings.PORTAL_NAME, remind=RemindForm(request.GET).minutes)
         response = HttpResponse(file, content_type=TEXT_CALENDAR)
     response["ETag"], response["Cache-Control"] = etag, "private"
     return response

@@ -26,6 +26,10 @@ def test_it_names_the_school_but_not_the_person_or_what_for(cast, booking, feed,
         assert private not in file
 
 
+def test_its_entry_is_not_mistaken_for_the_one_in_the_email(booking, feed, client):
+    assert f"UID:{booking.uid}" not in feed(client).content.decode().splitlines()
+
+
 def test_it_ends_with_the_role_or_when_its_owner_closes_their_addresses(third, feed, client, sign_in):
     Post.objects.filter(user=third).update(ends_on="2026-11-23")
     assert feed(client).status_code == 404

@@ -7,6 +7,7 @@ import icalendar
 import pytest
 from django.urls import reverse
 
+from common.links import absolute
 from meetings import actions
 from meetings.agenda import actions as agenda
 from meetings.models import AgendaItem, CalendarAddress
@@ -28,8 +29,18 @@ def test_a_feed_opens_without_a_session_and_shows_ones_own_meetings(cast, client
 
     assert response["Content-Type"] == "text/calendar; charset=utf-8"
     assert response["Cache-Control"] == "private"
-    assert [event["UID"] for event in events(response)] == [str(meeting.uid)]
+    assert [event["URL"] for event in events(response)] == [absolute(meeting.get_absolute_url())]
     assert "ATTENDEE" not in events(response)[0]
+
+
+def test_an_entry_of_a_feed_keeps_its_id_and_is_not_mistaken_for_the_invitation(cast, client, meeting):
+    address = feed_of(cast.member)
+    (before,) = events(client.get(address))
+
+    actions.cancel(meeting, reason="Snow", by=cast.organiser)
+
+    (after,) = events(client.get(address))
+    assert after["UID"] == before["UID"] != str(meeting.uid)
 
 
 def test_a_feed_makes_nobody_busy_for_meetings_that_they_may_only_read(cast, client, meeting):
