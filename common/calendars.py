@@ -69,6 +69,14 @@ def invitation(event, *, to, replies_to=""):
     return "invite.ics", f"text/calendar; method={method}", file
 
 
+def invitations(events, *, to):
+    """An `invitation` for each of `events`. Several are numbered, so that they can be told apart and saved together."""
+    files = [invitation(event, to=to) for event in events]
+    if len(files) == 1:
+        return files
+    return [(f"invite-{number}.ics", kind, file) for number, (_, kind, file) in enumerate(files, start=1)]
+
+
 def several(events, *, to):
     """The attachment that puts `events`, (event, `replies_to`) each, into the calendar of the person `to`. Later an
     `invitation` can change each of them. It has no method, because one that invites may hold only one event."""

@@ -61,7 +61,7 @@ def send(booking, news, *, weeks=(), before="", by):
         if weeks and not booking.is_off:
             attachments = [calendars.several([(event, "") for event in events], to=user)]
         else:
-            attachments = [calendars.invitation(event, to=user) for event in events]
+            attachments = calendars.invitations(events, to=user)
         own = {"decides": decides, "news": subject, "attachments": attachments}
         return own | {"without_room": without_room if user in who_finds_another else None}
 

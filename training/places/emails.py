@@ -241,7 +241,7 @@ def _send(template, place, *, by, why="", dropped=(), **context):
             about=place,
             by=by,
             include_by=True,
-            attachments=[calendars.invitation(event, to=person) for event in events],
+            attachments=calendars.invitations(events, to=person),
             expires_at=max(day.ends_at for day in [session, *dropped]),
             day=dates.in_london(session.starts_at).date(),
             course=course,

@@ -60,6 +60,18 @@ def test_an_email_with_several_files_says_to_open_them_all(cast, opened, on, ema
     assert "Open all of them" not in message_of(emails_to(cast.sbm)[-1]).body
 
 
+def test_the_file_of_each_day_has_a_name_of_its_own(cast, opened, on, emails_to):
+    days = [(datetime(2027, 1, day, 9, tzinfo=UTC), datetime(2027, 1, day, 16, tzinfo=UTC)) for day in (14, 21)]
+    course = opened(on(14, days=days, ends_at=days[1][1]))
+    (place,) = actions.reserve(course, cast.moss_bank, by=cast.sbm)
+    name(place, person=cast.site_manager, by=cast.sbm)
+
+    courses.confirm(course, by=cast.organiser)
+
+    files = message_of(emails_to(cast.site_manager)[-1]).attachments
+    assert [file.filename for file in files] == ["invite-1.ics", "invite-2.ics"]
+
+
 def test_leaders_hear_when_their_last_place_moves_out_of_a_session(cast, opened, on, news_to):
     course = opened(on(14), on(21))
     earlier, later = course.sessions.order_by("starts_at")
