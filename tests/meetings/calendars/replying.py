@@ -100,5 +100,56 @@ END:VCALENDAR
 --alternative--
 """
 
+# As Thunderbird 153 wrote it, without the second copy of the calendar file.
+THUNDERBIRD = """\
+MIME-version: 1.0
+From: Head <{sender}>
+To: North cluster
+ <{organiser}>
+Subject: Accepted: Spring meeting
+Content-type: multipart/mixed; boundary="Boundary_(ID_mixed)"
+
+
+--Boundary_(ID_mixed)
+Content-type: multipart/alternative;
+ boundary="Boundary_(ID_alternative)"
+
+
+--Boundary_(ID_alternative)
+Content-type: text/plain; charset=UTF-8
+Content-transfer-encoding: 8BIT
+
+Head <{sender}> has accepted your event invitation.
+
+
+--Boundary_(ID_alternative)
+Content-type: text/calendar; method=REPLY; charset=UTF-8
+Content-transfer-encoding: 8BIT
+
+BEGIN:VCALENDAR
+PRODID:-//Mozilla.org/NONSGML Mozilla Calendar V1.1//EN
+VERSION:2.0
+METHOD:{method}
+BEGIN:VEVENT
+LAST-MODIFIED:{at:%Y%m%dT%H%M%SZ}
+DTSTAMP:{at:%Y%m%dT%H%M%SZ}
+UID:{uid}
+SUMMARY:Spring meeting
+STATUS:CONFIRMED
+ORGANIZER;CN=North cluster:mailto:{organiser}
+ATTENDEE;CN=Head;PARTSTAT={status};ROLE=REQ-PARTICIPANT:mailto:{sender}
+DTSTART:20270114T133000Z
+DTEND:20270114T150000Z
+SEQUENCE:{sequence}
+TRANSP:OPAQUE
+END:VEVENT
+END:VCALENDAR
+
+
+--Boundary_(ID_alternative)--
+
+--Boundary_(ID_mixed)--
+"""
+
 ENDLESS_ZONE = re.sub("RRULE:.*", "RRULE:FREQ=SECONDLY", OUTLOOK_ZONE)
 """Its clocks change every second."""

@@ -22,7 +22,7 @@ from meetings.series import actions as series
 from outbox.delivery import deliver
 from outbox.models import Email, Hold, News
 from tests import factories, imap_server, token_server
-from tests.meetings.calendars.replying import ENDLESS_ZONE, EXCHANGE, GOOGLE, OUTLOOK_ZONE
+from tests.meetings.calendars.replying import ENDLESS_ZONE, EXCHANGE, GOOGLE, OUTLOOK_ZONE, THUNDERBIRD
 from tests.meetings.changing import change, move
 from tests.outbox.test_bounces import REPORT
 
@@ -69,7 +69,7 @@ def given():
     return {each.school.short_name: each.choice for each in Answer.objects.exclude(school__name__contains="Brook")}
 
 
-@pytest.mark.parametrize("program", [GOOGLE, EXCHANGE])
+@pytest.mark.parametrize("program", [GOOGLE, EXCHANGE, THUNDERBIRD])
 def test_a_press_answers_for_the_school(cast, meeting, pressed, program):
     replies.take(pressed(cast.member, program=program))
     assert given() == {"Moss Bank": COMING}
