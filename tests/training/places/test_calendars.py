@@ -72,6 +72,16 @@ def test_the_file_of_each_day_has_a_name_of_its_own(cast, opened, on, emails_to)
     assert [file.filename for file in files] == ["invite-1.ics", "invite-2.ics"]
 
 
+def test_the_email_says_that_declining_in_a_calendar_cancels_nothing(cast, opened, on, emails_to):
+    course = opened(on(14))
+    (place,) = actions.reserve(course, cast.moss_bank, by=cast.sbm)
+    name(place, person=cast.site_manager, by=cast.sbm)
+
+    courses.confirm(course, by=cast.organiser)
+
+    assert "Declining it in your calendar doesn’t cancel your place" in emails_to(cast.site_manager)[-1].text
+
+
 def test_leaders_hear_when_their_last_place_moves_out_of_a_session(cast, opened, on, news_to):
     course = opened(on(14), on(21))
     earlier, later = course.sessions.order_by("starts_at")
