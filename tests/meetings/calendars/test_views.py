@@ -143,7 +143,7 @@ def test_the_page_says_what_google_holds_back(cast, sign_in):
 
     assert "may take 8 to 24 hours to show a change" in page
     assert "press “I know the sender”" in page
-    assert "If you accept it there too, you may see the meeting twice" in page
+    assert "If you accept it into your calendar too, you may see the meeting twice" in page
 
 
 def test_one_meeting_as_a_file_goes_into_ones_own_calendar_and_can_still_be_moved(
