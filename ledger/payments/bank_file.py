@@ -120,6 +120,7 @@ def _lines(numbered, heading, *, separator):
             left_out.append(number)
     if separator == ",":
         _refuse_split_amounts(payments, heading, columns)
+    if separator:
         _refuse_moved_amounts(payments, heading, columns)
     return lines, left_out
 
@@ -157,7 +158,7 @@ def _refuse_split_amounts(rows, heading, columns):
 
     Such a row has a cell too many. Some banks end every line with a comma, so the rows that are beyond doubt say how
     many cells are usual."""
-    named = max(number for number, name in enumerate(heading, start=1) if name)
+    named = _width_of(heading)
     split = {number: written for number, row in rows.items() if (written := _split_amount(row, columns))}
     widths = [len(row) for number, row in rows.items() if number not in split and not any(row[named:])]
     usual = max(named, min(widths, default=len(heading)))
@@ -173,17 +174,21 @@ def _split_amount(row, columns):
 
 
 def _refuse_moved_amounts(rows, heading, columns):
-    """Raise ValidationError for a row with a cell too many if words come before the amounts: a comma in them moves what
-    was paid out into the column of what was paid in. `rows` is {number: row}."""
+    """Raise ValidationError for a row with a cell too many and words in its first column of amounts. A comma in its
+    text has moved what was paid out into the column of what was paid in. `rows` is {number: row}."""
     amounts = [column for kind in AMOUNTS + LAST_RESORTS for column in columns[kind]]
-    if not any(column < max(amounts) for column in columns["text"]):
-        return
-    first = min(amounts)
-    in_place = [row for row in rows.values() if not row[first].strip() or FIGURE.fullmatch(row[first])]
-    usual = max(len(heading), min(map(len, in_place), default=0))
+    first = min((each for each in amounts if not BOTH_WAYS.search(_heading(heading[each]))), default=None)
+    named = _width_of(heading)
     for number, row in rows.items():
-        if len(row) > usual:
-            raise ValidationError(f"Line {number} has more columns than the heading. Take any comma out of its text")
+        written = row[first] if first is not None and len(row) > named else ""
+        if re.search(r"[A-Za-z]{2}", written) and not FIGURE.fullmatch(written):
+            moved = f"Line {number}: “{written}” is in a column of amounts"
+            raise ValidationError(f"{moved}. Take out the comma or other separator before it")
+
+
+def _width_of(heading):
+    """The number of columns up to the last that has a name."""
+    return max(number for number, name in enumerate(heading, start=1) if name)
 
 
 def _may_be_a_payment(row, columns, number):

@@ -426,14 +426,28 @@ def test_the_payments_may_follow_a_sheet_with_too_many_amounts():
     "content",
     [
         "Date,Description,Paid out,Paid in\n14/01/2026,ST AIDANS, REFUND,408.34,",
-        "Date,Description,Paid out,Paid in\n14/01/2026,ST AIDANS, REFUND,408.34,\n15/01/2026,BANK FEE,5.00,",
         "Date,Description,Paid out,Paid in\n14/01/2026,ST AIDANS, REFUND,408.34,,\n15/01/2026,BANK FEE,5.00,,",
-        "Date,Description,Amount,Balance\n14/01/2026,INVOICES 12, 13,50.00,900.00\n15/01/2026,BUS,5.00,905.00",
+        "Date,Description,Credit,Debit,Balance,\n14/01/2026,ST AIDANS, REFUND,408.34,,900.00",
+        "Date,Counterparty,Paid out,Paid in\n14/01/2026,ST AIDANS, REFUND,408.34,",
+        "Date;Description;Paid out;Paid in\n14/01/2026;ST AIDANS; REFUND;408.34;",
     ],
 )
 def test_a_comma_in_the_text_that_moves_the_amount_is_refused(content):
-    with pytest.raises(ValidationError, match="Line 2 has more columns than the heading"):
+    with pytest.raises(ValidationError, match="Line 2: “REFUND” is in a column of amounts"):
         read(content)
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        "Date,Description,Debit/Credit,Amount\n14/01/2026,Bus,CR,5.00,",
+        "Date,Description,Paid out,Paid in\n14/01/2026,Bus,N/A,5.00,",
+        "Date,Description,Amount\n14/01/2026,Bus,5.00 CR,checked",
+        "Date,Reference,Amount,Details\n14/01/2026,R1,5.00,Hall hire, May",
+    ],
+)
+def test_a_cell_too_many_that_moves_no_amount_does_no_harm(content):
+    assert [pence for _, pence, _ in read(content)] == [5_00]
 
 
 @pytest.mark.parametrize("end", ["", ",", ",900.00"])
