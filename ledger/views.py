@@ -42,7 +42,7 @@ HEADER = ["Number", "Credits or corrects", "What was bought", "Status", "Invoice
 HEADER += ["CFR code", "Supplier", "Invoice number", "Net", "VAT", "Total", "Split", "Decision"]
 HEADER += ["Added by", "Issued by", "Why it cancels or corrects"]
 
-CORRECT_INSTEAD = "If only an amount is wrong, whoever added it or manages the group’s money can correct it instead."
+CORRECT_INSTEAD = "If the cost or a share is wrong, whoever added it or manages the group’s money can correct it."
 NOT_AGAIN = "The group is closed, so it can’t be added again"
 HAS_CHANGED = "Someone has just changed this shared invoice. Go back and check it first."
 
