@@ -51,6 +51,7 @@ LAST_RESORTS = ("deposit", "spent")
 DEBIT = re.compile("d|dr|db|debit|out", re.IGNORECASE)
 SPLIT_AMOUNT = re.compile(r"[-+(£]*\d{1,3},\d{3}(\.\d\d)?([-−)\s]|CR|DR|GBP)*", re.IGNORECASE)
 FIGURE = re.compile(r"(?:\W|GBP)*+\d[\d,.]*+(?:\W|CR|DR|GBP)*+", re.IGNORECASE)
+NO_AMOUNT = re.compile("n/?a|nil|null|none", re.IGNORECASE)
 TOTAL = re.compile(
     r"((sub|grand)\W?)?totals?( (credits|debits|paid (in|out)))?"
     r"|(statement )?((opening|closing|start(ing)?|end(ing)?|daily) )?balance( [bc]/f(wd)?| as (at|of) .*)?"
@@ -181,7 +182,7 @@ def _refuse_moved_amounts(rows, heading, columns):
     named = _width_of(heading)
     for number, row in rows.items():
         written = row[first] if first is not None and len(row) > named else ""
-        if re.search(r"[A-Za-z]{2}", written) and not FIGURE.fullmatch(written):
+        if any(map(str.isalpha, written)) and not (FIGURE.fullmatch(written) or NO_AMOUNT.fullmatch(written)):
             moved = f"Line {number}: “{written}” is in a column of amounts"
             raise ValidationError(f"{moved}. Take out the comma or other separator before it")
 

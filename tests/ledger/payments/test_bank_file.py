@@ -437,10 +437,16 @@ def test_a_comma_in_the_text_that_moves_the_amount_is_refused(content):
         read(content)
 
 
+def test_an_initial_after_the_comma_is_refused_too():
+    with pytest.raises(ValidationError, match="Line 2: “J” is in a column of amounts"):
+        read("Date,Description,Paid out,Paid in\n14/01/2026,SMITH, J,408.34,")
+
+
 @pytest.mark.parametrize(
     "content",
     [
         "Date,Description,Debit/Credit,Amount\n14/01/2026,Bus,CR,5.00,",
+        "Date,Description,Paid out,Paid in\n14/01/2026,Bus,NULL,5.00,",
         "Date,Description,Paid out,Paid in\n14/01/2026,Bus,N/A,5.00,",
         "Date,Description,Amount\n14/01/2026,Bus,5.00 CR,checked",
         "Date,Reference,Amount,Details\n14/01/2026,R1,5.00,Hall hire, May",
