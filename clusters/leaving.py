@@ -156,7 +156,8 @@ def _carries_on(job, group, posts, *, since):
 
 
 def why_organiser_is_needed(post, *, reader):
-    """Tells `reader` if ending `post` today leaves its group without an organiser, now or once the others have left."""
+    """A sentence for `reader` if ending `post` today leaves its group without an organiser, now or once the others have
+    left; otherwise empty."""
     if post.job != Job.ORGANISER or not post.accepted_at or post.is_over:
         return ""
     nobody_from = today = timezone.localdate()

@@ -45,8 +45,8 @@ def published(events, *, name, remind=""):
 
 
 def feed(events, *, name, remind=""):
-    """The same to subscribe to. Its entries have other ids than those in emails. Otherwise Thunderbird takes an
-    invitation for the subscribed entry: Accept then fails, and the answer never reaches us."""
+    """A `published` calendar to subscribe to. Its entries have ids of their own, or Thunderbird would mistake an
+    emailed invitation for the subscribed entry: Accept then fails, and the answer never reaches us."""
     return published([{**event, "UID": f"{event['UID']}-feed"} for event in events], name=name, remind=remind)
 
 

@@ -311,7 +311,7 @@ def leave(post, *, successors, ends_on=None, note=None, by):
 
 
 def _call_off(term, *, by):
-    """End `term` before it begins, without an email of its own. The caller's copy keeps its first day."""
+    """End `term` before it begins, without an email of its own. `term` itself keeps its first day."""
     term = Post.objects.locked(term)
     if not term.accepted_at:
         withdraw(term, by=by)

@@ -178,10 +178,12 @@ def _refuse_moved_amounts(rows, heading, columns):
     """Raise ValidationError for a row with a cell too many and words in its first column of amounts. A comma in its
     text has moved what was paid out into the column of what was paid in. `rows` is {number: row}."""
     amounts = [column for kind in AMOUNTS + LAST_RESORTS for column in columns[kind]]
-    first = min((each for each in amounts if not BOTH_WAYS.search(_heading(heading[each]))), default=None)
-    named = _width_of(heading)
-    for number, row in rows.items():
-        written = row[first] if first is not None and len(row) > named else ""
+    amounts = [column for column in amounts if not BOTH_WAYS.search(_heading(heading[column]))]
+    if not amounts:
+        return
+    first, named = min(amounts), _width_of(heading)
+    too_wide = {number: row[first] for number, row in rows.items() if len(row) > named}
+    for number, written in too_wide.items():
         if any(map(str.isalpha, written)) and not (FIGURE.fullmatch(written) or NO_AMOUNT.fullmatch(written)):
             moved = f"Line {number}: “{written}” is in a column of amounts"
             raise ValidationError(f"{moved}. Take out the comma or other separator before it")

@@ -2,6 +2,8 @@
 
 from datetime import UTC, datetime, timedelta
 
+import pytest
+
 from outbox.delivery import message_of
 from tests.training.changing import change_session, fresh, name
 from training import actions as courses
@@ -47,38 +49,31 @@ def test_the_calendar_of_a_head_teacher_who_runs_the_course_follows_too(cast, co
     assert "DTSTART:20270121" in file
 
 
-def test_an_email_with_several_files_says_to_open_them_all(cast, opened, on, emails_to):
+@pytest.fixture
+def two_days(cast, opened, on):
+    """A confirmed course of two days, on which the site manager has a place."""
     days = [(datetime(2027, 1, day, 9, tzinfo=UTC), datetime(2027, 1, day, 16, tzinfo=UTC)) for day in (14, 21)]
     course = opened(on(14, days=days, ends_at=days[1][1]))
     (place,) = actions.reserve(course, cast.moss_bank, by=cast.sbm)
     name(place, person=cast.site_manager, by=cast.sbm)
     courses.confirm(course, by=cast.organiser)
+    return course
 
-    courses.cancel(course, reason="Snow", by=cast.organiser)
+
+def test_an_email_with_several_files_says_to_open_them_all(cast, two_days, emails_to):
+    courses.cancel(two_days, reason="Snow", by=cast.organiser)
 
     assert "Open all of them" in message_of(emails_to(cast.site_manager)[-1]).body
     assert "Open all of them" not in message_of(emails_to(cast.sbm)[-1]).body
 
 
-def test_the_file_of_each_day_has_a_name_of_its_own(cast, opened, on, emails_to):
-    days = [(datetime(2027, 1, day, 9, tzinfo=UTC), datetime(2027, 1, day, 16, tzinfo=UTC)) for day in (14, 21)]
-    course = opened(on(14, days=days, ends_at=days[1][1]))
-    (place,) = actions.reserve(course, cast.moss_bank, by=cast.sbm)
-    name(place, person=cast.site_manager, by=cast.sbm)
-
-    courses.confirm(course, by=cast.organiser)
-
+def test_the_file_of_each_day_has_a_name_of_its_own(cast, two_days, emails_to):
     files = message_of(emails_to(cast.site_manager)[-1]).attachments
+
     assert [file.filename for file in files] == ["invite-1.ics", "invite-2.ics"]
 
 
-def test_the_email_says_that_declining_in_a_calendar_cancels_nothing(cast, opened, on, emails_to):
-    course = opened(on(14))
-    (place,) = actions.reserve(course, cast.moss_bank, by=cast.sbm)
-    name(place, person=cast.site_manager, by=cast.sbm)
-
-    courses.confirm(course, by=cast.organiser)
-
+def test_the_email_says_that_declining_in_a_calendar_cancels_nothing(cast, two_days, emails_to):
     assert "Declining it in your calendar doesn’t cancel your place" in emails_to(cast.site_manager)[-1].text
 
 
