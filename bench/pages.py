@@ -100,6 +100,7 @@ def _pages(port, cookies, officers):
     yield Page("home: dates", reverse("dates"), cookies=cookies, target=6)
     yield Page("front page", "/")
     yield Page("clusters and schools", "/grouping-model/")
+    yield Page("events, public", reverse("training:events"), "Anyone can come")
     yield Page("find a school, public", "/find-a-school/?q=moss+bank")
     yield Page("cluster", f"/groups/{group.slug}/", str(group), cookies=cookies)
     yield Page("cluster: gave and got", reverse("give_and_take", args=[school.pk]), "Gave", cookies=cookies)

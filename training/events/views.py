@@ -7,6 +7,7 @@ from django.core.cache import caches
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
+from django.utils.functional import SimpleLazyObject
 from django.views.decorators.cache import never_cache
 
 from accounts import attempts
@@ -146,16 +147,21 @@ def _programme_pdf(words):
 
 @public
 def events(request):
-    """Events to come that anyone can go to."""
-    page = page_of(Event.objects.to_come().public().for_listing(), request)
+    """Events to come that anyone can go to. A country has thousands, so everyone shares a copy of the first page, which
+    is made anew every five minutes."""
+    page = SimpleLazyObject(lambda: page_of(Event.objects.to_come().public().for_listing(), request))
     return render(request, "training/events/list.html", {"events": page})
 
 
 @public
 def events_ics(request):
-    """The next 50 of them for calendar programs, which fetch it again and again."""
+    """The next 50 of them for calendar programs, which fetch it again and again. They share a copy too."""
+    return _calendar(caches["template_fragments"].get_or_set("events.ics", _next_events), "events")
+
+
+def _next_events():
     entries = [entry_of(event) for event in Event.objects.to_come().public().for_calendars()[:50]]
-    return _calendar(calendars.published(entries, name="Events"), "events")
+    return calendars.published(entries, name="Events")
 
 
 def _calendar(file, called):

@@ -6,6 +6,7 @@ from datetime import UTC, datetime
 from unittest import mock
 
 import pytest
+from django.core.cache import caches
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
@@ -196,6 +197,19 @@ def test_public_events_are_listed_for_everyone(cast, plan, sign_in, client):
 @pytest.fixture
 def real_cache(settings):
     settings.CACHES = {**settings.CACHES, "template_fragments": settings.CACHES["forms"]}
+
+
+def test_everyone_shares_a_copy_of_the_next_events(cast, client, real_cache):
+    caches["template_fragments"].clear()
+    publish(cast.cluster, by=cast.organiser, is_public="on")
+    page, file = reverse("training:events"), reverse("training:events_ics")
+    assert all("Every child talks" in client.get(address).text for address in (page, file))
+
+    Course.objects.update(title="Every child reads")
+
+    assert all("Every child talks" in client.get(address).text for address in (page, file))
+    assert [queries(client, page), queries(client, file)] == [0, 0]
+    assert "Every child reads" in client.get(f"{page}?page=2").text
 
 
 def test_a_programme_is_drawn_again_only_when_it_changes(cast, plan, sign_in, real_cache):
