@@ -56,6 +56,7 @@ class Search:
         if not self.words and not group:
             return
         self.groups, self.may_open = _open_to(user)
+        self.schools = School.objects.none() if group else School.objects.all()  # a group's results hold no school
         subject = _subject_of(typed)
         self._find(subject, only, show)
         if not self.numbers and subject != typed:  # "When did we agree the minutes?" has no other subject
@@ -81,7 +82,7 @@ class Search:
 
     def _find(self, typed, only, show):
         wanted = typed if URN.fullmatch(typed) else " ".join(re.findall(r"\w+", typed))  # a number may have a hyphen
-        schools = School.objects.mentioned_in(wanted).values_list("pk", flat=True)
+        schools = self.schools.mentioned_in(wanted).values_list("pk", flat=True)
         self.may_open["schools"] = list(schools[:MOST_SCHOOLS])
         asked = {"query": _query(typed), "only": only, "show": show, "group": self.group}
         asked["stems"] = [f"%{word[:4]}%" for word in re.findall(r"[^\W\d_]\w*", typed.lower())]
@@ -95,7 +96,7 @@ class Search:
         """`words`, each as it is written in a title that the person may open."""
         typed = " ".join(words)
         titles = [title for (title,) in _ask(TITLES, self.may_open | {"typed": typed})]
-        titles += School.objects.named_like(typed).values_list("name", flat=True)[:MOST_SCHOOLS]
+        titles += self.schools.named_like(typed).values_list("name", flat=True)[:MOST_SCHOOLS]
         known = {word for title in titles for word in re.findall(r"\w+", title.lower())}
         known |= {word for title in titles for word in re.findall(r"\w+-\w+", title.lower())}
         return [_closest(word, known) for word in words]

@@ -78,7 +78,8 @@ WITH meeting AS MATERIALIZED (
     UNION ALL
     SELECT 'Costs',
         CASE WHEN cancels_id IS NOT NULL THEN 'Credit note' WHEN withdrawn_at IS NOT NULL THEN 'Withdrawn'
-            WHEN EXISTS (SELECT FROM ledger_sharedinvoice WHERE cancels_id = invoice.id) THEN 'Cancelled'
+            -- Asked with EXISTS, PostgreSQL may read the whole country's invoices.
+            WHEN (SELECT true FROM ledger_sharedinvoice WHERE cancels_id = invoice.id) THEN 'Cancelled'
             ELSE 'Shared invoice' END,
         'ledger:detail', id::text, 'invoice' || id, title, 'From ' || supplier || '.', group_id, invoiced_on, 0, 1,
         words

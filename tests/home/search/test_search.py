@@ -176,6 +176,7 @@ def test_queries(cast, sign_in):
 
     assert queries(client, "/search/?q=zebra") == one <= 9
     assert queries(client, "/search/?q=nothing+of+that+kind") <= 11
+    assert queries(client, f"/search/?q=zebra&group={cast.cluster.pk}") == one - 1  # none for schools
 
 
 @pytest.mark.parametrize("typed", ["", " ", "&|!", "'", "the", "a:*", "%00", "\0", "x" * 5000, "-1", "9" * 99])
