@@ -1,4 +1,4 @@
-"""Each kind of page that the demo's people reach by following links: which are slowest, and how many rows they read.
+"""Each kind of page that visitors and the demo's people reach by links: which are slowest, and how many rows they read.
 
 Timing them all under load would take hours. A page that reads many more rows in a nation than in a borough grows
 with the country.
@@ -8,6 +8,7 @@ import re
 import time
 from html import unescape
 
+from django.contrib.auth import SESSION_KEY
 from django.db import connection, reset_queries, transaction
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
@@ -15,8 +16,10 @@ from django.urls import is_valid_path
 
 from accounts.models import User
 
-PEOPLE = ("head", "sbm", "officer", "governor", "lead")
+PEOPLE = ("visitor", "head", "sbm", "officer", "governor", "lead")
 LINK = re.compile(r'(?:href|hx-get)="(/[^"#]*)')
+SEARCH = "/search/?q=smith"
+"""No link has words to search for. With one that finds nothing, the search also tries other spellings."""
 MANY_ROWS = 10_000
 """So many take a few milliseconds."""
 SLOWEST = 15
@@ -24,7 +27,7 @@ SLOWEST = 15
 
 def run():
     """Open each kind of page as each person. Returns a function that opens them again and names those that grew."""
-    borough = {person: dict(_follow_links(_signed_in(person))) for person in PEOPLE}
+    borough = {person: dict(_follow_links(_client_of(person))) for person in PEOPLE}
     _name_the_slowest(borough)
     return lambda: _compare(borough)
 
@@ -33,7 +36,7 @@ def _name_the_slowest(borough):
     """Each kind of page for the person for whom it takes longest."""
     found = {}
     for person, pages in borough.items():
-        client = _signed_in(person)
+        client = _client_of(person)
         for address in pages:
             kind = is_valid_path(address.partition("?")[0]).view_name
             timed = (*min(_timed(client, address) for _ in range(2)), person, address)
@@ -56,7 +59,7 @@ def _timed(client, address):
 def _compare(borough):
     print(f"Of {sum(map(len, borough.values()))} pages, these read {MANY_ROWS:,} rows more than in a borough:")
     for person, pages in borough.items():
-        client = _signed_in(person)
+        client = _client_of(person)
         for address, before in pages.items():
             rows, _ = _open(client, address)
             if rows > before + MANY_ROWS:
@@ -66,7 +69,7 @@ def _compare(borough):
 
 def _follow_links(client):
     """(address, rows read) of the first page of each kind."""
-    addresses, seen = ["/"], set()
+    addresses, seen = ["/", SEARCH], set()
     for address in addresses:
         page = is_valid_path(address.partition("?")[0])
         if page and page.view_name not in seen:
@@ -76,18 +79,19 @@ def _follow_links(client):
             yield address, rows
 
 
-def _signed_in(person):
+def _client_of(person):
     client = Client(headers={"host": "localhost"})
-    client.force_login(User.objects.get(email=f"{person}@demo.example"))
+    if person != "visitor":
+        client.force_login(User.objects.get(email=f"{person}@demo.example"))
     return client
 
 
 @transaction.atomic
 def _open(client, address):
     """(rows read, what the page says)."""
-    before = _rows_read()
+    before, was_signed_in = _rows_read(), SESSION_KEY in client.session
     response = client.get(address, follow=True)
-    if not response.wsgi_request.user.is_authenticated:
+    if was_signed_in and not response.wsgi_request.user.is_authenticated:
         raise RuntimeError(f"Signed out at {address}.")
     if response.status_code != 200:
         print(f"A link leads to {address}, which answers {response.status_code}.")
