@@ -123,6 +123,7 @@ def test_approval_tells_both_schools_and_their_calendars(cast, booking, emails_t
     assert (booking.state, booking.decided_by) == ("booked", cast.lender)
     assert (overtaken.state, email.subject[:17]) == ("withdrawn", "Approved: Minibus")
     assert (method, event["STATUS"], event["SEQUENCE"], event["UID"]) == ("REQUEST", "CONFIRMED", 1, str(booking.uid))
+    assert "Declining it in your calendar doesn’t cancel the booking" in email.text
     assert refusal_of(actions.reject, booking, reason="No", by=cast.lender) == "This booking has already been approved."
 
 

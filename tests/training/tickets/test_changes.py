@@ -117,6 +117,7 @@ def test_whoever_books_again_is_told_that_what_they_entered_was_not_saved(event)
     guest = {"name": "A guest", "email": "guest@example.org"}
     actions.confirm(actions.ask(event, [], **guest))
     assert "already booked" not in Email.objects.latest("pk").body
+    assert "Declining it in your calendar doesn’t cancel your place" in Email.objects.latest("pk").body
 
     actions.ask(event, [], **guest, needs="No nuts")
 
