@@ -84,6 +84,8 @@ def test_the_note_taker_of_a_meeting_that_never_took_place_is_let_off(cast, now)
 def test_two_schools_that_are_owed_are_not_sent_to_each_other(seven):
     first, second = seven.schools[:2]
     invoice = seven.issued(payers={first: (62_500, 12_500), second: (62_500, 12_500)})
+    with pytest.raises(ValidationError, match="Other schools would lose money by this"):
+        ledger.cancel(invoice, reason="Twice", by=seven.heads[1])
     seven.pay(next(each for each in invoice.recharges.for_listing() if each.payee == first))
 
     with pytest.raises(ValidationError, match=f"Ask {first} to return the money first"):

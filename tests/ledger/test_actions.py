@@ -90,6 +90,8 @@ def test_a_fee_goes_into_a_fund_of_its_own_group_and_nobody_paid_a_supplier_for_
 
     with pytest.raises(ValidationError, match="Fees is not a fund of East cluster"):
         seven.drafted(into_fund=theirs)
+    with pytest.raises(ValidationError, match="Fees is not a fund of East cluster"):
+        seven.drafted(from_fund=theirs, subsidy_net_pence=100)
     with pytest.raises(ValidationError, match="Leave the payers empty"):
         seven.drafted(into_fund=seven.fund(), payers=seven.payers)
 
@@ -327,6 +329,15 @@ def test_a_credit_note_mirrors_every_line(seven):
         assert model.objects.of_school(seven.schools[0]).total() == (0, 0)
 
 
+def test_no_cost_is_issued_for_a_partner_where_nobody_has_joined(seven):
+    college = factories.partner("East College")
+    factories.membership(seven.cluster, college)
+    invoice = seven.drafted(parts={college: 1}, payers={college: (NET, VAT)})  # it owes nobody, so it isn't asked
+
+    with pytest.raises(ValidationError, match="East College can’t agree costs here yet"):
+        actions.issue(invoice, by=seven.organiser)
+
+
 def test_what_was_not_paid_is_no_longer_owed_and_what_was_paid_goes_back(seven):
     invoice = seven.issued()
     seven.pay(invoice.recharges.get(debtor_school=seven.schools[1]))
@@ -363,14 +374,14 @@ def test_who_works_at_a_school_that_would_pay_does_not_cancel_it(seven, steward)
         actions.cancel(invoice, reason="Wrong supplier", by=steward)
 
 
-def test_those_who_manage_the_groups_money_decide_about_a_fund_and_where_nobody_owes_anything(seven):
+def test_those_who_manage_the_groups_money_decide_about_a_fund_and_where_nobody_owes_anything(seven, steward):
     fee = seven.issued(into_fund=seven.fund(), net_pence=70_000, vat_pence=0)
     own = seven.issued(parts={seven.schools[0]: 1})
 
     for invoice, head in (fee, seven.heads[0]), (own, seven.heads[1]):
         with pytest.raises(ValidationError, match="Ask an organiser or the business manager of the group"):
             actions.cancel(invoice, reason="Wrong amount", by=head)
-        assert actions.cancel(invoice, reason="Wrong amount", by=seven.organiser).is_credit_note
+        assert actions.cancel(invoice, reason="Wrong amount", by=steward).is_credit_note
 
 
 def test_only_what_is_issued_and_confirmed_can_be_cancelled_once_and_for_a_reason(seven):

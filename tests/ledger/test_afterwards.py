@@ -352,8 +352,8 @@ def test_an_invoice_does_not_look_ready_if_schools_must_be_asked_again(seven, si
 def test_a_correction_does_not_look_ready_if_schools_must_be_asked_again(seven, sign_in, joining):
     invoice = seven.issued(net_pence=100_00, vat_pence=20_00, parts={seven.schools[1]: 1})
     parts = dict.fromkeys(seven.schools[1 : 2 + joining], 1)
-    page = seven.agreed(correct(invoice, parts=parts, reason="Joined late", by=seven.organiser)).get_absolute_url()
-    client = sign_in(seven.organiser)
+    correction = seven.agreed(correct(invoice, parts=parts, reason="Joined late", by=seven.organiser))
+    client, page = sign_in(seven.organiser), correction.get_absolute_url()
     assert "Issue the recharges" in words(client.get(page))
     School.objects.filter(pk=seven.schools[2].pk).update(authority=factories.authority("803", "Another council"))
 
@@ -364,6 +364,8 @@ def test_a_correction_does_not_look_ready_if_schools_must_be_asked_again(seven, 
     assert "withdraw this correction, then make it again" in shown
     assert "Issue the recharges" not in shown
     assert queries(client, page) == 12
+    with pytest.raises(ValidationError, match="Withdraw this correction"):
+        actions.issue(correction, by=seven.organiser)
 
 
 def test_a_corrected_invoice_calls_its_total_the_original_one_and_leads_to_all_payments(seven, sign_in):

@@ -117,6 +117,16 @@ def test_a_school_that_only_refunds_another_keeps_its_figure(seven):
     assert {school: share.weight for school, share in shares_now(invoice).items() if share.takes_part} == six
 
 
+def test_a_new_figure_is_kept_even_where_the_share_stays_the_same(seven, invoice, changed):
+    parts = dict.fromkeys(seven.schools, 4) | {seven.schools[1]: 3, seven.schools[2]: 5}
+
+    changed(invoice, parts, reason="Counted in half days")
+
+    assert {school: share.weight for school, share in shares_now(invoice).items()} == parts
+    with pytest.raises(ValidationError, match="corrected since you opened the page"):
+        correct(invoice, parts=seven.parts, reason="Two places each", seen=0, by=seven.organiser)
+
+
 def test_schools_agree_one_correction_at_a_time(seven, invoice, late):
     more = {"parts": {**seven.parts, late: 2}, "reason": "Joined", "by": seven.organiser}
     change = correct(invoice, **more)

@@ -4,6 +4,7 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from clusters.models import HistoryLine
+from clusters.permissions.table import Job
 from ledger import actions
 from ledger.corrections.actions import correct
 from ledger.funds.actions import enter
@@ -11,6 +12,7 @@ from ledger.models import Fund, SharedInvoice
 from ledger.payments import actions as payments
 from ledger.shares.actions import agree
 from outbox.models import label_of
+from tests import factories
 from tests.ledger.pages import page
 from tests.pages import press, queries, words
 
@@ -71,6 +73,11 @@ def test_a_fund_pays_part_of_an_invoice_and_promises_no_pound_twice(seven, sign_
     assert (fund.balance(), *fund.held_back()) == (100_000, 70_000, 0)
     with pytest.raises(ValidationError, match=r"Training fund has £300\.00 left"):
         seven.asked(**helped)
+    for pence, problem in (100_001, r"Training fund has £1,000\.00 left"), (125_001, "more than the invoice"):
+        more = SharedInvoice.objects.get(pk=invoice.pk)
+        more.subsidy_net_pence = pence
+        with pytest.raises(ValidationError, match=problem):
+            actions.redraft(more, parts=seven.parts, payers=seven.payers, by=seven.organiser)
     for share in invoice.shares.needing_agreement():
         agree(share, by=seven.organiser)
     actions.issue(invoice, by=seven.organiser)
@@ -95,6 +102,16 @@ def test_nobody_takes_money_out_of_a_fund_for_their_own_school_alone(seven, stew
         with pytest.raises(ValidationError, match="Someone else who manages the group’s money must issue this"):
             actions.issue(invoice, by=seven.organiser)
         assert actions.issue(invoice, by=steward).is_issued
+
+
+def test_neither_a_school_that_pays_nothing_nor_ones_own_second_school_agrees_for_a_fund(seven):
+    own, also_own, other = seven.schools[:3]
+    factories.post(seven.organiser, also_own, Job.SBM)
+    fund = seven.fund()
+    enter(fund, pence=100_000, text="Opening balance", by=seven.organiser)
+
+    with pytest.raises(ValidationError, match="School 101 gets money from a fund"):
+        seven.issued(from_fund=fund, subsidy_net_pence=100_000, parts={own: 1, also_own: 1, other: 0})
 
 
 @pytest.mark.parametrize("fees", [1, 5])

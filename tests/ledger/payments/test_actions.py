@@ -12,6 +12,8 @@ from ledger.payments.actions import asked_to_confirm, confirm, confirm_several, 
 from outbox.actions import choose_summary
 from outbox.models import News, label_of
 from tests import factories
+from tests.ledger.pages import page
+from tests.pages import words
 
 
 @pytest.fixture
@@ -128,7 +130,7 @@ def test_a_payment_needs_a_reference_and_undoing_it_a_reason(seven, recharge):
 
 
 def test_only_the_school_that_paid_undoes_a_confirmed_payment_and_both_sides_are_told(
-    seven, recharge, steward, emails_to
+    seven, recharge, steward, emails_to, sign_in
 ):
     payment = seven.pay(recharge)
     for person in (seven.heads[0], seven.organiser, steward):
@@ -144,6 +146,7 @@ def test_only_the_school_that_paid_undoes_a_confirmed_payment_and_both_sides_are
         assert "The journal was returned" in email.text
     with pytest.raises(ValidationError, match="This payment was undone on"):
         confirm(payment, by=seven.heads[0])
+    assert "This payment was undone: The journal" in words(sign_in(seven.heads[1]).get(page("undo_payment", payment)))
     assert seven.pay(recharge, reference="J2").confirmed_at
 
 
@@ -152,9 +155,10 @@ def test_a_school_that_a_fund_paid_does_not_ask_for_the_money_again(seven, stewa
     enter(fund, pence=100_000, text="Opening balance", by=steward)
     helped = seven.issued(from_fund=fund, subsidy_net_pence=70_000)
     payment = record(helped.recharges.get(debtor_fund=fund), reference="J1", by=steward)
-    confirm(payment, by=seven.heads[0])
+    undo(payment, reason="It hasn’t come", by=seven.heads[0])  # until it's confirmed, they can
+    payment = confirm(record(payment.recharge, reference="J2", by=steward), by=seven.heads[0])
 
-    for person in (seven.heads[0], seven.organiser):  # both work at the first school
+    for person in (seven.heads[0], seven.organiser, seven.heads[1]):  # the first two work at the school that was paid
         with pytest.raises(ValidationError, match="Someone who manages the group’s money"):
             undo(payment, reason="It never came", by=person)
 

@@ -2,7 +2,7 @@
 
 import io
 import re
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.utils import timezone
 from pypdf import PdfReader
 
-from clusters.models import School
+from clusters.models import HistoryLine, School
 from clusters.tasks import tell_namesakes_apart
 from common import dates
 from common.money import pounds
@@ -161,6 +161,8 @@ def test_small_amounts_wait_for_the_next_recharge_if_the_group_agreed(seven):
 
     assert following.left_pence == 17_857 + 200
     assert Recharge.objects.get(pk=small.pk).included_in == following
+    with pytest.raises(ValidationError, match=f"This is paid with {following.reference}"):
+        record(small, reference="J1", by=seven.heads[1])
     with pytest.raises(ValidationError, match="Choose the decision"):
         set_terms(PaymentTerms(group=factories.cluster(), small_up_to_pence=500), seen=1, by=seven.organiser)
 
@@ -188,14 +190,30 @@ def test_a_small_amount_that_was_paid_with_another_is_paid_back_only_if_the_paye
         actions.cancel(small, reason="Wrong supplier", by=steward)
 
 
-def test_nothing_is_issued_into_a_closed_period(seven):
+def test_nothing_is_issued_into_a_closed_period_or_the_future(seven):
     yesterday = timezone.localdate() - timedelta(days=1)
     set_terms(PaymentTerms(group=seven.cluster, closed_until=yesterday), seen=1, by=seven.organiser)
     invoice = seven.agreed()
 
     with pytest.raises(ValidationError, match="The books are closed up to"):
         actions.issue(invoice, posting_on=yesterday, by=seven.organiser)
+    with pytest.raises(ValidationError, match="The posting date can’t be in the future"):
+        actions.issue(invoice, posting_on=timezone.localdate() + timedelta(days=1), by=seven.organiser)
     assert actions.issue(invoice, by=seven.organiser).posting_on == timezone.localdate()
+
+
+def test_the_history_says_when_the_books_are_closed_and_reopened(seven):
+    terms = PaymentTerms(group=seven.cluster)
+    for day, said in [
+        (date(2026, 3, 31), "closed the books up to Tuesday 31 March 2026"),
+        (date(2026, 8, 31), "closed the books up to Monday 31 August 2026"),
+        (date(2026, 8, 31), "changed how recharges are paid"),
+        (date(2026, 3, 31), "reopened the books after Tuesday 31 March 2026"),
+        (None, "reopened the books"),
+    ]:
+        terms.closed_until = day
+        set_terms(terms, seen=terms.version, by=seven.organiser)
+        assert HistoryLine.objects.latest("pk").text == said
 
 
 def test_recharges_are_numbered_without_gaps_and_come_as_a_pdf(seven, sign_in):

@@ -47,6 +47,19 @@ def test_a_question_and_an_agreement_take_each_others_place(seven):
         query(share, reason="  ", by=seven.heads[1])
 
 
+def test_only_an_open_question_is_answered_and_the_school_can_ask_it_again(seven):
+    share = share_of(seven.asked(), seven.schools[1])
+    with pytest.raises(ValidationError, match="no longer has a question"):
+        reply(share, text="Yes", by=seven.organiser)
+    share = query(share, reason="Is VAT included?", by=seven.heads[1])
+
+    reply(share, text="See the invoice", seen=share.version, by=seven.organiser)
+
+    with pytest.raises(ValidationError, match="no longer has a question"):
+        reply(share, text="Yes", by=seven.heads[0])
+    assert query(share, reason="Is VAT included?", by=seven.heads[1]).answer.is_question
+
+
 def test_nobody_answers_before_they_are_asked_for_nothing_or_once_it_is_issued(seven):
     nothing = seven.asked(parts=dict(zip(seven.schools, (1, 0, 1, 1, 1, 1, 1), strict=True)))
     withdrawn = actions.withdraw(seven.asked(), by=seven.organiser)
@@ -115,13 +128,18 @@ def test_schools_are_reminded_once_before_the_last_day_and_not_at_a_weekend(seve
     assert SharedInvoice.objects.get().reminded_at is None
 
 
-def test_nobody_is_reminded_who_need_not_answer(seven):
+def test_nobody_is_reminded_who_need_not_answer(seven, told):
     for invoice, problem in [
         (seven.drafted(), "There are no schools left to remind"),
         (seven.issued(), "The recharges are issued"),
     ]:
         with pytest.raises(ValidationError, match=problem):
             remind(invoice, by=seven.organiser)
+
+    withdrawn = actions.withdraw(seven.asked(), by=seven.organiser)
+    told()
+    remind_in_time(withdrawn)  # the task had found it just before
+    assert told() == {}
 
 
 # --- when no answer counts ----------------------------------------------------------------------------
