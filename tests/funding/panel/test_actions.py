@@ -40,6 +40,15 @@ def test_nobody_puts_themselves_on_a_panel_and_others_are_asked_first(money, cas
     assert money.budget.panel.accepted().exists()
 
 
+def test_the_chair_can_put_themselves_on_the_panel(money, cast):
+    chair = cast.of_cluster.chair
+    post = factories.post(chair, cast.ferndale, Job.HEAD)
+
+    choose(money.budget, [post], reserve=[post], seen=1, by=chair)
+
+    assert money.budget.panel.accepted().get().awards_reserve
+
+
 def test_whoever_works_at_a_school_that_asks_neither_votes_nor_decides(money, cast):
     request = money.request(school=cast.brook_lane, by=cast.organiser)
     money.sits(cast.organiser, cast.brook_lane)
@@ -85,6 +94,8 @@ def test_a_declared_interest_ends_a_vote(money, cast):
 
 def test_where_the_panel_votes_more_must_be_for_it(money, cast, emails_to):
     request, chair = money.request(), cast.of_cluster.chair
+    with pytest.raises(ValidationError, match="Nobody who can vote on this has joined the panel"):
+        actions.decide(request, outcome="all", reason="A clear plan", by=chair)
     money.sits(cast.organiser, cast.brook_lane)
 
     with pytest.raises(ValidationError, match="The panel hasn’t agreed to this: 0 for, 0 against"):
@@ -92,6 +103,8 @@ def test_where_the_panel_votes_more_must_be_for_it(money, cast, emails_to):
     actions.vote(request, person=cast.organiser, is_for=True, by=cast.organiser)
     request = actions.decide(request, outcome="part", pence=40_000, reason="A clear plan", by=chair)
 
+    with pytest.raises(ValidationError, match="This has already been decided"):
+        actions.vote(request, person=cast.organiser, is_for=False, by=cast.organiser)
     assert (request.awarded_pence, money.budget.purse().left) == (40_000, 860_000)
     assert "A clear plan" in emails_to(cast.member)[-1].body
     assert "clear plan" not in " ".join(HistoryLine.objects.values_list("text", flat=True))
@@ -116,9 +129,11 @@ def test_no_award_exceeds_what_is_left_and_the_reserve_stays_apart(money, cast, 
 
 def test_the_panel_sends_a_request_back_with_a_question(money, cast, emails_to):
     request = send_back(money.request(), question="How often does she come?", by=cast.organiser)
+    send_back(request, question="How often does she come?", by=cast.organiser)
 
     assert (request.sent_at, request.round, request.status[0]) == (None, None, "The panel asks something")
     assert "How often does she come?" in emails_to(cast.member)[-1].text
+    assert HistoryLine.objects.filter(text__startswith="sent a request back").count() == 1
 
 
 def test_a_sum_that_a_school_changes_meanwhile_is_not_awarded(money, cast, sign_in):
@@ -134,6 +149,8 @@ def test_a_sum_that_a_school_changes_meanwhile_is_not_awarded(money, cast, sign_
     decided = organiser.post(f"/funding/requests/{urgent.pk}/decide/", said)
 
     assert "Moss Bank asks for £900.00. Read it in another tab" in text(decided)
+    with pytest.raises(ValidationError, match="Read it again before you decide"):  # changed after the form's check
+        actions.decide(urgent, outcome="all", reason="It can’t wait", seen=said["seen"], by=cast.organiser)
     assert not FundingRequest.objects.decided().exists()
 
 
@@ -220,7 +237,7 @@ def test_the_page_of_a_budget_says_what_was_taken_out_of_the_fund(money, cast, s
     assert (clerk.status_code, "taken out of the fund" in text(clerk)) == (200, False)
 
 
-def test_one_email_says_that_nobody_is_left_to_decide_urgent_requests(money, cast):
+def test_one_email_says_that_nobody_is_left_to_decide_urgent_requests(money, cast, told):
     last = money.sits(cast.third, cast.ferndale, awards_reserve=True)
     for title in "a quiet room", "speech therapy":
         money.request(is_urgent=True, title=title)
@@ -230,6 +247,9 @@ def test_one_email_says_that_nobody_is_left_to_decide_urgent_requests(money, cas
     actions.decline(last, by=last.person)
 
     assert warnings.count() == 1
+    told()
+    actions.decline(last, by=last.person)
+    assert told() == {}
 
 
 def test_a_refused_award_keeps_the_balance_from_those_who_may_not_see_the_fund(money, cast):
@@ -260,6 +280,10 @@ def test_a_request_is_decided_once_and_gets_no_more_than_it_asks(money, cast):
         money.award(asks, outcome="no", by=cast.organiser)
     with pytest.raises(ValidationError, match="This is decided"):
         send_back(asks, question="How many hours?", by=cast.organiser)
+    with pytest.raises(ValidationError, match="This is decided"):
+        requests.save(asks, lines=list(asks.lines.all()), by=cast.member)
+    with pytest.raises(ValidationError, match="This is decided"):
+        requests.withdraw(asks, by=cast.member)
     assert asks.instalments.get().pence == 100_000
 
 

@@ -182,6 +182,8 @@ def test_a_vote_does_not_count_for_another_sum_than_was_read(money, cast, sign_i
 
     assert "Read it again before you vote" in text(refused)
     assert not request.votes.exists()
+    client.post(f"/funding/requests/{request.pk}/vote/", said | {"seen": hidden(refused)["seen"]})
+    assert request.votes.get().is_for
 
 
 def test_someone_who_is_now_at_another_school_is_not_ticked_for_the_panel(money, cast):

@@ -104,11 +104,16 @@ def test_what_was_cancelled_can_be_paid_again(money, cast, news_to):
     assert (money.budget.purse().paid, money.budget.fund.balance()) == (100_000, 900_000)
 
 
-def test_nobody_moves_an_award_to_their_own_school(money, cast):
+def test_nobody_moves_an_award_to_their_own_school_out_of_the_group_or_once_it_is_paid(money, cast):
     request = money.award(money.request(), by=cast.of_cluster.chair)
 
     with pytest.raises(ValidationError, match="You work at Brook Lane Primary School, which would get the money"):
         actions.move(request, school=cast.brook_lane, by=cast.organiser)
+    with pytest.raises(ValidationError, match=f"{cast.far_away} isn’t in"):
+        actions.move(request, school=cast.far_away, by=cast.organiser)
+    actions.pay(money.budget, by=cast.organiser)
+    with pytest.raises(ValidationError, match="It’s all been paid"):
+        actions.move(request, school=cast.ferndale, by=cast.organiser)
 
 
 def test_an_interest_stops_only_whoever_declared_it_from_moving_an_award(money, cast):

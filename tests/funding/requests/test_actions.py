@@ -47,6 +47,12 @@ def test_only_a_project_has_other_schools(money, cast):
     assert money.request(partners=[cast.brook_lane]).schools == [cast.moss_bank]
 
 
+def test_only_schools_of_the_group_ask_or_take_part(money, cast):
+    for fields in {"school": cast.far_away}, {"partners": [cast.far_away]}:
+        with pytest.raises(ValidationError, match=f"{cast.far_away} isn’t in"):
+            money.request(kind="project", **fields)
+
+
 def test_who_goes_to_another_school_leaves_the_requests_of_this_one(money, cast, sign_in):
     draft, sent = money.draft(), money.request()
     Post.objects.filter(user=cast.member).update(ends_on=timezone.localdate())
@@ -70,6 +76,7 @@ def test_a_copy_shows_no_draft_that_one_may_not_read(money, cast, sign_in):
 
 
 def test_nobody_asks_once_the_budget_has_ended(money, cast, sign_in):
+    sent, sent_back = money.request(), actions.send_back(money.request(), question="When?", by=cast.organiser)
     money.budget.last_day = date(2027, 1, 8)
     money.budget.save()
 
@@ -77,6 +84,8 @@ def test_nobody_asks_once_the_budget_has_ended(money, cast, sign_in):
         money.request(is_urgent=True)
 
     assert "Ask for money" not in text(sign_in(cast.member).get(money.budget.get_absolute_url()))
+    for begun in FundingRequest.objects.filter(pk__in=[sent.pk, sent_back.pk]):
+        assert actions.save(begun, lines=list(begun.lines.all()), sends=True, by=cast.member).sent_at
 
 
 @pytest.mark.parametrize("job", ["governor", "chair_of_governors", "governors_clerk"])

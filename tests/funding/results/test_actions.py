@@ -31,7 +31,10 @@ def test_a_school_is_asked_once_at_the_end_of_the_last_term(money, cast, emails_
 
 
 def test_a_disagreement_is_answered_by_someone_who_did_not_decide(money, cast, emails_to):
-    request = money.award(money.request(), outcome="no", by=cast.organiser)
+    request = money.request()
+    with pytest.raises(ValidationError, match="This isn’t decided yet"):
+        actions.disagree(request, text="It can’t wait", by=cast.member)
+    request = money.award(request, outcome="no", by=cast.organiser)
 
     actions.disagree(request, text="It can’t wait", by=cast.member)
 
@@ -43,6 +46,16 @@ def test_a_disagreement_is_answered_by_someone_who_did_not_decide(money, cast, e
     actions.answer(Disagreement.objects.get(), **answer, by=cast.officer)
     again = panel.decide(request, outcome="all", reason="Now we see", by=cast.organiser)
     assert again.awarded_pence == 100_000
+    with pytest.raises(ValidationError, match="Someone has already answered"):
+        actions.answer(Disagreement.objects.get(), **answer, by=cast.officer)
+
+
+def test_nothing_is_decided_again_without_a_panel_to_come(money, cast):
+    request = money.award(money.request(), outcome="no", by=cast.organiser)
+    actions.disagree(request, text="It can’t wait", by=cast.member)
+
+    with time_machine.travel("2027-02-02T10:00Z"), pytest.raises(ValidationError, match="There’s no panel planned"):
+        actions.answer(Disagreement.objects.get(), text="You are right", is_decided_again=True, by=cast.officer)
 
 
 def test_the_organiser_hears_that_nobody_can_answer_a_disagreement(money, cast, emails_to):
@@ -108,6 +121,8 @@ def test_a_request_with_promised_money_cannot_become_one_for_advice(money, cast)
     request.kind = request.Kind.ADVICE
     with pytest.raises(ValidationError, match="Money is already promised"):
         requests.save(request, lines=[], by=cast.member)
+    with pytest.raises(ValidationError, match="Money has been promised for this"):
+        requests.withdraw(request, by=cast.member)
 
 
 def test_a_school_whose_pupil_moved_before_any_payment_is_not_asked_what_came_of_it(money, cast):
