@@ -127,6 +127,14 @@ def test_approval_tells_both_schools_and_their_calendars(cast, booking, emails_t
     assert refusal_of(actions.reject, booking, reason="No", by=cast.lender) == "This booking has already been approved."
 
 
+def test_no_other_time_is_approved_than_was_seen(cast, booking):
+    seen = str(actions.times_of(booking))
+    booking.ends_at = at(14, 15)
+    actions.move(booking, seen=booking.version, by=cast.sbm)
+
+    assert "has changed the times" in refusal_of(actions.approve, booking, seen=seen, by=cast.lender)
+
+
 def test_a_rejection_says_why_and_frees_the_time(cast, booking, draft, third, emails_to):
     assert refusal_of(actions.reject, booking, reason="", by=cast.lender) == "Enter the reason."
 

@@ -199,6 +199,14 @@ def test_a_school_that_has_left_must_join_again(cast, member, time_machine):
         actions.stay(member, by=cast.sbm)
 
 
+def test_a_school_that_is_no_longer_in_the_group_cannot_stay(cast, member):
+    actions.leave(member, last_day=date(2027, 3, 31), by=cast.sbm)
+    cast.cluster.memberships.filter(school=cast.moss_bank).update(ends_on=date(2026, 11, 23))
+
+    with pytest.raises(ValidationError, match="is no longer in North cluster"):
+        actions.stay(member, by=cast.sbm)
+
+
 def test_prices_of_a_contract_that_has_ended_stay(cast, member, sign_in, time_machine):
     time_machine.move_to("2027-10-01T09:00Z")
     submit(

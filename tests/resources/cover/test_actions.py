@@ -64,6 +64,10 @@ def test_people_count_where_they_work_on_the_day_and_have_accepted_their_post(ca
     assert not CoverRequest.objects.exists()
 
 
+def test_a_school_outside_the_group_does_not_ask(cast, need):
+    assert "isn’t in North cluster" in refusal_of(actions.ask, need(school=cast.far_away), by=cast.outsider)
+
+
 def test_a_time_that_has_gone_or_is_far_ahead_is_refused(cast, need, site_manager):
     far = {"starts_at": at(15, 8).replace(year=2029), "ends_at": at(15, 9).replace(year=2029)}
 

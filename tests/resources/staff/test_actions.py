@@ -1,12 +1,14 @@
 """Nobody pays for a shared person before agreeing, nor for more than took place."""
 
 from datetime import UTC, date, datetime, time, timedelta
+from decimal import Decimal
 
 import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
+from clusters.actions import close
 from clusters.models import School
 from clusters.permissions.table import Permission
 from clusters.transfers import actions as transfers
@@ -24,11 +26,12 @@ from resources.cover import actions as cover
 from resources.models import Absence, SharedPerson, WeeklyTime
 from resources.staff import actions
 from resources.tasks import charge_for_shared_staff
+from resources.uses import actions as uses
 from tests import factories
 from tests.leaving import person_leaves
 from tests.ledger.recharges.test_recharges import on_paper
 from tests.pages import press, submit, text
-from tests.resources.helpers import refusal_of
+from tests.resources.helpers import at, refusal_of
 
 
 def charged_in(now, month, day=8):
@@ -55,13 +58,45 @@ def test_a_school_pays_only_once_it_has_agreed(cast, add, agree, now):
     assert charged_in(now, 3) == {"Moss Bank Primary School": 3 * 3 * 3800}
 
 
-def test_nobody_agrees_to_a_timetable_that_has_changed(cast, therapist, add):
+def test_nobody_agrees_to_a_timetable_that_has_changed(cast, therapist, add, now):
     add(cast.moss_bank)
     (sharing,) = actions.ask(therapist, by=cast.lender).schools.all()
     asked_at = sharing.asked_at.isoformat()
     add(cast.moss_bank, weekday=4)
 
     assert "has changed the timetable" in refusal_of(actions.agree, sharing, asked_at=asked_at, by=cast.sbm)
+    now.shift(60)
+    actions.ask(therapist, by=cast.lender)
+    assert "has changed the timetable" in refusal_of(actions.agree, sharing, asked_at=asked_at, by=cast.sbm)
+    assert "have been asked" in refusal_of(actions.ask, therapist, by=cast.lender)
+
+
+def test_a_second_answer_or_the_same_price_changes_nothing(cast, therapist, add, told):
+    add(cast.moss_bank)
+    (sharing,) = actions.ask(therapist, by=cast.lender).schools.all()
+    actions.change_price(therapist, rate_pence=3800, vat_percent=None, by=cast.lender)
+    actions.agree(sharing, asked_at=sharing.asked_at.isoformat(), by=cast.sbm)
+    told()
+
+    actions.agree(sharing, asked_at=sharing.asked_at.isoformat(), by=cast.member)
+    actions.decline(sharing, by=cast.member)
+
+    assert therapist.schools.values_list("agreed_by", "declined_at").get() == (cast.sbm.pk, None)
+    assert told() == {}
+
+
+def test_only_schools_of_an_open_group_are_asked_and_agree(cast, therapist, add):
+    add(cast.moss_bank)
+    (sharing,) = actions.ask(therapist, by=cast.lender).schools.all()
+    answer = {"asked_at": sharing.asked_at.isoformat(), "by": cast.sbm}
+
+    cast.cluster.memberships.filter(school=cast.moss_bank).update(ends_on=timezone.localdate())
+    assert "isn’t in North cluster" in refusal_of(actions.agree, sharing, **answer)
+    assert "isn’t in North cluster" in refusal_of(add, cast.moss_bank, weekday=4)
+
+    close(cast.cluster, reason="Merged", by=cast.organiser)
+    assert "closed" in refusal_of(actions.agree, sharing, **answer)
+    assert "closed" in refusal_of(actions.ask, therapist, by=cast.lender)
 
 
 def test_more_times_need_another_word_and_those_before_go_on(cast, therapist, add, agree, now):
@@ -125,11 +160,13 @@ def test_two_places_take_turns_every_other_week(cast, therapist, add):
     assert "somewhere else" in refusal_of(add, cast.ferndale, weeks="every")
 
 
-def test_one_person_has_one_timetable(cast, therapist):
+def test_one_person_has_one_timetable_in_a_group_of_their_employer(cast, therapist):
     again = SharedPerson(group=cast.cluster, employer=cast.brook_lane, person=therapist.person, work="specialist")
     again.job_title, again.starts_on, again.ends_on = "Therapist", date(2027, 3, 24), date(2027, 7, 1)
 
     assert "is already shared" in refusal_of(actions.share, again, by=cast.lender)
+    again.group = cast.foreign_cluster
+    assert "isn’t in" in refusal_of(actions.share, again, by=cast.lender)
 
 
 def test_nobody_covers_while_they_work_at_a_school(cast, therapist, add, agree, need):
@@ -141,6 +178,17 @@ def test_nobody_covers_while_they_work_at_a_school(cast, therapist, add, agree, 
     fits, clashes = ({"cover": each, "school": cast.brook_lane, "person": therapist.person} for each in asked)
     cover.accept(**fits, by=cast.lender)
     assert "works at another school then" in refusal_of(cover.accept, **clashes, by=cast.lender)
+
+
+def test_cover_does_not_carry_on_once_its_person_works_at_a_school(cast, therapist, add, agree, need, now):
+    free = cover.ask(need(ends_at=at(29, 15), rate=None, qualification=""), by=cast.third)
+    cover.accept(free, school=cast.brook_lane, person=therapist.person, by=cast.lender)
+    now.move_to(at(15, 16))
+    uses.state(free, quantity=Decimal(12), by=cast.lender)
+    add(cast.ferndale)
+    agree()
+
+    assert "is now booked elsewhere" in refusal_of(uses.carry_on, free, by=cast.lender)
 
 
 # --- who pays what ---------------------------------------------------------------------------------
@@ -277,6 +325,7 @@ def test_the_employer_ends_a_time_and_what_nobody_agreed_to_is_gone(cast, therap
     friday = add(cast.moss_bank, weekday=4)
     now.move_to(datetime(2027, 1, 12, 9, tzinfo=UTC))
 
+    assert "today or later" in refusal_of(actions.end, therapist, [thursday], last_day=date(2027, 1, 6), by=cast.lender)
     actions.end(therapist, [thursday, friday], last_day=date(2027, 1, 15), by=cast.lender)
 
     assert list(WeeklyTime.objects.values_list("weekday", "ends_on")) == [(3, date(2027, 1, 16))]
@@ -316,8 +365,10 @@ def test_nothing_is_left_of_someone_who_never_came(cast, therapist, add, agree, 
     assert not SharedPerson.objects.exists()
 
 
-def test_a_time_lasts(cast, add):
+def test_a_time_lasts_and_lies_within_the_sharing(cast, therapist, add):
     assert "must be after the start" in refusal_of(add, cast.moss_bank, starts=12, ends=9)
+    for day in date(2027, 1, 3), therapist.ends_on:
+        assert "Choose a day from" in refusal_of(add, cast.moss_bank, starts_on=day)
 
 
 def test_nobody_pays_for_days_on_which_they_were_told_that_nobody_comes(cast, therapist, add, agree, now, emails_to):

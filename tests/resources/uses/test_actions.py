@@ -38,7 +38,7 @@ def test_it_counts_once_the_other_school_says_the_same(cast, used, news_to):
     choose_summary(cast.sbm.pk, is_wanted=False)
     assert "says it was 2 hours for £24.00. Please confirm it" in news_to(cast.sbm)[0]
 
-    assert agree(used, 2, cast.sbm).agreed_by == cast.sbm
+    assert agree(used, 2, cast.sbm, cast.sbm).agreed_by == cast.sbm
     assert news_to(cast.sbm) == []
     assert "confirmed 2 hours for £24.00" in news_to(cast.lender)[-1]
     assert "Both schools agreed on" in refusal_of(agree, used, 3, cast.lender)
@@ -58,11 +58,17 @@ def test_a_number_that_would_cost_over_a_million_is_refused(cast, used):
     assert "Check the number" in refusal_of(agree, used, 99_999, cast.lender)
 
 
+def test_a_third_school_says_nothing_for_either(cast, used):
+    assert refusal_of(agree, used, 2, cast.third) == actions.TWO_SCHOOLS
+
+
 def test_nobody_agrees_for_both_schools(cast, used):
     cast.sbm.posts.create(school=cast.brook_lane, job="sbm", starts_on="2026-09-01", accepted_at=used.booked_at)
     both = type(cast.sbm).objects.get(pk=cast.sbm.pk)
 
-    assert agree(used, 2, both, both).agreed_at is None
+    stated = agree(used, 2, both, both)
+    assert (stated.agreed_at, stated.stated_for) == (None, cast.brook_lane)  # Moss Bank's head can confirm it
+    assert agree(agree(used, 1, cast.lender), 2, both).stated_for == cast.moss_bank  # it's that school's turn
     with pytest.raises(IntegrityError, match="booking_use_is_agreed_by_two"), transaction.atomic():
         Booking.objects.update(agreed_by=both, agreed_at=used.booked_at)
 

@@ -225,7 +225,10 @@ def test_either_school_says_that_cover_hasnt_ended_after_all(cast, said_to_be_ov
 def test_cover_that_is_carrying_on_is_not_ended_from_a_page_that_was_open(cast, said_to_be_over, sign_in):
     client = sign_in(cast.lender)
     opened = client.get(page("confirm_cover", said_to_be_over))
-    actions.carry_on(said_to_be_over, by=cast.sbm)
+    with pytest.raises(ValidationError, match="of the two schools"):
+        actions.carry_on(said_to_be_over, by=cast.third)
+    for _ in range(2):
+        actions.carry_on(said_to_be_over, by=cast.sbm)
 
     press(client, opened)
 
