@@ -273,9 +273,17 @@ def test_an_officer_who_adds_the_school_ends_its_invitation(cast, invitation):
 
     actions.put_in(cast.cluster, [cast.far_away], starts_on=SOON, by=cast.outsider)
 
-    with pytest.raises(ValidationError, match="This invitation was withdrawn"):
-        actions.decline(invitation, by=cast.outsider)
+    for answer in actions.decline, actions.withdraw:
+        with pytest.raises(ValidationError, match="This invitation was withdrawn"):
+            answer(invitation, by=cast.outsider)
     assert SchoolInvitation.objects.open().get().group == cast.governors
+
+
+def test_no_school_joins_a_group_that_has_closed_since_it_was_invited(cast, invitation):
+    actions.close(cast.cluster, reason="Merged", by=cast.organiser)
+
+    with pytest.raises(ValidationError, match="closed"):
+        actions.accept(invitation, by=cast.outsider)
 
 
 def test_a_school_is_invited_once_at_a_time_and_anew_once_that_expired(cast, invitation):

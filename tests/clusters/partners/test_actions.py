@@ -43,8 +43,9 @@ def test_a_partner_joins_once_its_own_leader_accepts(cast, add, told):
         "maya@college.example": ["Invitation: principal at South College"],
         cast.officer.email: ["Lead, Learning partnership invited Maya Patel to be principal at South College"],
     }
-    with pytest.raises(ValidationError, match="Only its own leader can answer"):
-        groups.accept(invitation, by=cast.officer)
+    for answer in groups.accept, groups.decline:
+        with pytest.raises(ValidationError, match="Only its own leader can answer"):
+            answer(invitation, by=cast.officer)
     assert not waiting_for(cast.officer)
 
     type(post.user).objects.filter(pk=post.user_id).update(joined_at=timezone.now(), is_active=True)

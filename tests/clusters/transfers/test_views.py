@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 import time_machine
+from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
@@ -49,6 +50,8 @@ def test_they_may_keep_the_school(cast, sign_in, transfer, news_to):
     assert School.objects.get(pk=cast.moss_bank.pk).authority == cast.ashworth
     assert "It isn’t moving to Elsewhere" in news_to(cast.outsider)[0]
     assert "Governance officer, Ashworth declined on" in text(client.get(transfer.get_absolute_url()))
+    with pytest.raises(ValidationError, match="declined on"):
+        actions.agree(transfer, by=cast.officer)
 
 
 def test_a_request_that_expired_says_so_and_is_made_anew(cast, sign_in, transfer):
@@ -63,7 +66,7 @@ def test_a_request_that_expired_says_so_and_is_made_anew(cast, sign_in, transfer
 def test_the_number_that_its_old_council_gave_it_does_not_move_with_it(cast, transfer, news_to):
     School.objects.filter(pk=cast.moss_bank.pk).update(establishment_number="2002")
 
-    actions.agree(transfer, by=cast.officer)
+    assert [actions.agree(transfer, by=cast.officer) for _ in range(2)] == [True, False]
 
     assert School.objects.get(pk=cast.moss_bank.pk).dfe_number == ""
     assert "Import the register again to get its new DfE number" in news_to(cast.outsider)[0]

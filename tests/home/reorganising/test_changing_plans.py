@@ -33,6 +33,15 @@ def agreed(own, by, other, agrees, **takes):
     return plan
 
 
+def test_a_council_agrees_once(cast):
+    plan = agreed(cast.ashworth, cast.officer, cast.elsewhere, cast.outsider, schools=[cast.moss_bank])
+    part, colleague = plan.parts.get(is_own=False), factories.post(factories.person(), cast.elsewhere).user
+
+    actions.agree(part, seen=plan.asked_at.isoformat(), by=colleague)
+
+    assert plan.parts.get(is_own=False).agreed_by == cast.outsider
+
+
 def test_a_group_whose_schools_no_longer_part_goes_with_them(cast, sign_in):
     plan = agreed(cast.ashworth, cast.officer, cast.elsewhere, None, schools=[cast.moss_bank])
     officer, part, own = sign_in(cast.officer), plan.parts.get(is_own=False), plan.parts.get(is_own=True)

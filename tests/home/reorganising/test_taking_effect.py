@@ -283,6 +283,8 @@ def test_withdrawing_a_plan_dismisses_nobody_at_a_council_that_it_did_not_make(c
     actions.withdraw(plan, by=cast.officer)
 
     assert cast.elsewhere.posts.current().get().user == cast.outsider
+    with pytest.raises(ValidationError, match="This plan was withdrawn"):
+        actions.ask(plan, by=cast.officer)
 
 
 def test_a_partner_goes_to_the_council_that_takes_its_only_cluster(county):
