@@ -6,7 +6,7 @@ from django.contrib.postgres.constraints import ExclusionConstraint
 from django.contrib.postgres.fields import DateTimeRangeField, RangeOperators
 from django.db import models
 from django.db.models import Count, Exists, F, Max, OuterRef, Q, Value
-from django.db.models.functions import Coalesce, TruncDate
+from django.db.models.functions import Cast, Coalesce, TruncDate
 from django.utils import timezone
 
 from clusters.models import Post, School
@@ -90,6 +90,10 @@ class PlaceQuerySet(ScopedQuerySet):
     def during(self, session):
         """Places in any session whose first day is at the same time."""
         return self.filter(during__overlap=session.times[0])
+
+    def of_person_during(self, user, session):
+        """Without the cast, the index of people and times can't look up the person, and PostgreSQL reads all of it."""
+        return self.filter(person=Cast(user.pk, models.BigIntegerField())).during(session)
 
     def clashing_with(self, session, people):
         """Those that any of `people` have in sessions of other courses which overlap `session` on any day."""

@@ -208,7 +208,7 @@ def _place_for(ticket, event):
     """A new place in the session. Whoever has other training at that time has it without their name: the database keeps
     one person out of two sessions at once."""
     user, session = ticket.user, event.session
-    is_elsewhere = user and Place.objects.of_person(user).during(session).exists()
+    is_elsewhere = user and Place.objects.of_person_during(user, session).exists()
     return Place.objects.create(
         course=event.course,
         session=session,

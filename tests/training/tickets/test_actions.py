@@ -4,7 +4,9 @@ from functools import partial
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.db import connection
 from django.test import Client
+from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
@@ -162,6 +164,14 @@ def test_someone_with_other_training_that_day_may_come_too(cast, event, plan):
 
     assert Place.objects.count() == 2
     assert home.waiting_for(cast.member) == []
+
+
+def test_other_training_is_looked_up_with_a_number_of_the_type_that_its_index_has(cast, event):
+    with CaptureQueriesContext(connection) as queries:
+        tickets.book(event, [], by=cast.member)
+
+    (clash,) = [query["sql"] for query in queries if "&&" in query["sql"]]
+    assert f"= ({cast.member.pk})::bigint" in clash
 
 
 def test_an_event_can_move_to_a_day_on_which_someone_has_other_training(cast, event, plan):
