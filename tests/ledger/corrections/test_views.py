@@ -3,6 +3,8 @@
 import re
 
 import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
@@ -295,8 +297,10 @@ def test_whoever_issues_a_refund_is_warned_of_a_payment_that_is_not_confirmed(se
     change = correct(invoice, parts=seven.parts, totals=(100_000, 0), reason="Credit note", by=seven.organiser)
     seven.agreed(change)
 
-    warned = words(sign_in(seven.organiser).get(page("issue", change)))
+    with CaptureQueriesContext(connection) as captured:
+        warned = words(sign_in(seven.organiser).get(page("issue", change)))
 
+    assert most_joins_around_a_union(captured) <= 6
     assert re.findall(r"A payment by (.+?) hasn’t been confirmed", warned) == ["School 102"]
 
 
