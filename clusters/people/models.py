@@ -196,7 +196,7 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
 
     def at_address(self, email):
         """Those of the person who signs in with `email`."""
-        return self.filter(user__email__iexact=email).select_related("user")
+        return self.filter(user__email=email.lower()).select_related("user")
 
     def that_follow(self, post):
         """The same job of the same person, still to begin, at the schools that are confirmed to follow that of `post`.

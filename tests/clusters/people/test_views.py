@@ -386,9 +386,10 @@ def test_inviting_representatives_says_that_the_present_chair_stays(cast, sign_i
 def test_inviting_to_a_group_warns_that_an_address_is_someone_elses_at_its_schools(cast, sign_in, holder, is_warned):
     client, person = sign_in(cast.organiser), getattr(cast, holder)
     form = client.get(reverse("clusters:invite_to_group", args=[cast.cluster.slug]))
+    typed = {"job": "organiser", "name": "Nina New", "email": person.email.capitalize(), **today_in("starts_on")}
 
-    said = text(press(client, form, job="organiser", name="Nina New", email=person.email, **today_in("starts_on")))
+    said = text(press(client, form, **typed))
 
     assert "Check the invitation" in said
-    assert (f"Someone with another name signs in with {person.email}" in said) == is_warned
+    assert (f"someone with another name signs in with {person.email}" in said.lower()) == is_warned
     assert person.name not in said
