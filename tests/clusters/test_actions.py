@@ -141,6 +141,8 @@ def test_closing_tells_everyone_in_the_group_why_and_once(cast, closed, told):
 
     with pytest.raises(ValidationError, match="North cluster was closed"):
         actions.close(cast.cluster, reason="Again", by=cast.officer)
+    with pytest.raises(ValidationError, match="North cluster was closed"):
+        actions.use(cast.cluster, [Group.Feature.FUNDING], by=cast.officer)
     assert told() == {}
 
 
@@ -199,6 +201,13 @@ def test_a_closed_school_is_refused_by_name_and_a_closed_group_altogether(cast, 
     actions.close(cast.cluster, reason="No longer needed", by=cast.officer)
     with pytest.raises(ValidationError, match="was closed"):
         actions.put_in(cast.cluster, [factories.school()], starts_on=SOON, by=cast.officer)
+
+
+def test_a_school_that_has_left_is_not_taken_out_from_an_earlier_day(cast, membership):
+    actions.take_out(membership, ends_on=timezone.localdate(), by=cast.officer)
+
+    with pytest.raises(ValidationError, match="is already leaving the group"):
+        actions.take_out(membership, ends_on=date(2026, 9, 1), by=cast.officer)
 
 
 def test_a_school_leaves_on_a_day_once_and_can_come_back(cast, membership):

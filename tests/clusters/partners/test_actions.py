@@ -80,11 +80,24 @@ def test_a_former_officer_who_organises_one_of_its_groups_appoints_no_leader_of_
         posts.accept(offered, by=cast.sbm)
 
 
-def test_an_officer_invites_a_partner_that_has_a_leader(cast, add):
+def test_only_its_leader_puts_a_partner_in_a_group_at_once(cast, add):
     cast.principal.posts.get().school.memberships.all().delete()
 
     assert add(cast.college, group=cast.cluster, by=cast.officer).invited == [cast.college]
     assert not Membership.objects.filter(school=cast.college).exists()
+    with pytest.raises(ValidationError, match="has been invited"):
+        add(cast.college, group=cast.cluster, by=cast.finance_manager)
+    assert add(cast.college, group=cast.cluster, by=cast.principal).new == [cast.college]
+
+
+def test_only_an_officer_names_another_leader_for_a_partner_that_has_one(cast, add):
+    college = cast.stranger.posts.get().school
+
+    with pytest.raises(ValidationError, match="West College already uses the portal"):
+        add(college, leader=LEADER)
+
+    assert add(college, leader=LEADER, by=cast.officer).invited == [college]
+    assert college.posts.offered().get().user.email == "maya@college.example"
 
 
 def test_a_mistyped_address_is_put_right_by_inviting_again(cast, add):
@@ -104,6 +117,8 @@ def test_nobody_lets_a_friend_speak_for_a_partner_that_others_know(cast, add):
     for college in (cast.college, alone):
         with pytest.raises(ValidationError, match="Ask a governance officer at Ashworth"):
             actions.invite_leader(college, cast.partnership, "A friend", "friend@home.example", by=cast.lead)
+        with pytest.raises(ValidationError, match="Ask a governance officer at Ashworth"):
+            add(college, leader=LEADER)
 
     assert actions.invite_leader(cast.college, cast.partnership, *LEADER, by=cast.officer).job == "head"
 

@@ -214,6 +214,9 @@ def test_withdrawing_ends_the_post_and_its_link_and_no_other(cast, post, invite)
     assert post.ends_on == TODAY()
     assert [each.about for each in post.user.invitations.open()] == [f"clusters.post:{other.pk}"]
     assert [email.state for email in Email.objects.order_by("pk")] == ["withdrawn", "queued"]
+    let_time_pass()
+    with pytest.raises(ValidationError, match="is no longer open"):
+        actions.resend(post, by=cast.officer)
 
 
 def test_what_was_to_begin_later_never_begins_once_it_is_withdrawn(cast, invite):

@@ -178,6 +178,8 @@ def test_the_head_teacher_hears_of_a_declined_invitation_whose_sender_has_left(c
 
 def test_the_officer_hears_if_the_successor_of_someone_who_has_left_declines(cast, organising, news_to):
     job = cast.organiser.posts.get(school=cast.brook_lane)
+    with pytest.raises(ValidationError, match="can’t take over"):
+        actions.leave(job, successors={organising: cast.outsider}, by=cast.organiser)
     actions.leave(job, successors={organising: cast.member}, by=cast.organiser)
 
     actions.decline(Post.objects.get(replaces=organising), by=cast.member)
@@ -224,6 +226,14 @@ def test_a_role_accepted_after_giving_notice_ends_on_the_last_day(cast, organisi
 
     assert "This role ends with your job at your school, on Tuesday 22 December 2026" in shown
     assert actions.accept(offer, by=cast.member).ends_on == day
+
+
+def test_a_role_with_a_later_last_day_still_ends_with_the_job(cast):
+    day = leaves(cast.sbm, in_days=30, by=cast.member)
+    offer = invite_to_manage_money(cast)
+    Post.objects.filter(pk=offer.pk).update(ends_on=day + timedelta(days=10))
+
+    assert actions.accept(offer, by=cast.sbm).ends_on == day
 
 
 def test_a_role_is_not_cut_short_for_someone_who_moves_to_another_school_of_the_group(cast):

@@ -71,6 +71,10 @@ def test_groups_follow_a_conversion_that_has_happened_sooner(cast, convert, brin
     assert {each.ends_on for each in cast.moss_bank.memberships.all()} == {date(2026, 11, 1)}
     assert {each.starts_on for each in academy.memberships.all()} == {date(2026, 11, 1)}
 
+    bring_in(school(7, academy.name, OpenDate="01-12-2026"), name="edubasealldata20261121.csv")  # too late to change
+
+    assert {each.starts_on for each in academy.memberships.all()} == {date(2026, 11, 1)}
+
 
 def test_officers_are_told_of_a_conversion_that_is_called_off(cast, convert, bring_in, news_to):
     convert("31-12-2026", "01-01-2027")
@@ -137,6 +141,15 @@ def test_a_school_that_splits_off_later_joins_its_groups_later(cast, split_off, 
     assert not cast.moss_bank.memberships.exclude(ends_on=None).exists()
     said = "now opens on 1 September 2027, not on 1 January 2027, so it joins North cluster then. Please check"
     assert said in news_to(cast.officer)[-1]
+
+
+@pytest.mark.parametrize(("was", "day"), [(date(2027, 1, 1), ""), (None, "01-09-2027")])
+def test_a_school_that_splits_off_keeps_its_day_if_a_file_gives_none(cast, split_off, bring_in, was, day):
+    School.objects.filter(pk=split_off.pk).update(opened_on=was)
+
+    bring_in(school(7, "Moss Bank Infants", OpenDate=day), name=LATER)
+
+    assert {each.starts_on for each in split_off.memberships.all()} == {date(2027, 1, 1)}
 
 
 def test_a_school_that_split_off_stays_in_its_groups_when_the_old_one_converts(cast, split_off, bring_in, news_to):

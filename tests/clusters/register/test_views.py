@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import timezone
 
@@ -49,6 +50,8 @@ def test_an_upload_is_tried_out_and_then_brought_in_once(officer, cast):
     assert "The file is being read." in upload(officer, written([school(1), school(2, **{"LA (code)": "802"})]))
     run = ImportRun.objects.get()
     assert "Check again" in text(officer.get(run.get_absolute_url()))
+    with pytest.raises(ValidationError):  # nobody has seen yet what it would change
+        actions.bring_in(run, by=cast.officer)
 
     tasks.read_file(run.pk)
     report = text(officer.get(run.get_absolute_url()))
@@ -62,7 +65,7 @@ def test_an_upload_is_tried_out_and_then_brought_in_once(officer, cast):
 
     assert set(School.objects.filter(urn__in=[1, 2]).values_list("urn", flat=True)) == {1}
     assert "These changes were imported on" in text(officer.get(run.get_absolute_url()))
-    run.refresh_from_db()
+    run = actions.bring_in(run, by=None)
     assert (run.is_dry_run, run.started_by, bool(run.file)) == (False, cast.officer, False)
 
 
@@ -178,6 +181,8 @@ def test_a_file_is_deleted_once_it_was_brought_in_or_after_a_week(officer, run, 
 
     assert list(tmp_path.rglob("*.csv")) == []
     assert "We no longer have this file" in text(officer.get(run.get_absolute_url()))
+    with pytest.raises(ValidationError, match="We no longer have this file"):
+        actions.bring_in(run, by=None)
 
 
 @pytest.mark.django_db(transaction=True)

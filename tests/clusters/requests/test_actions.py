@@ -68,6 +68,8 @@ def test_the_new_group_answers_everyone_who_asked_and_the_members_hear_of_it(cas
     assert news_to(cast.member) == news_to(cast.organiser) == [f"{line}. Say who represents yours"]
     assert list(members.member_schools(group)) == [cast.brook_lane, cast.moss_bank]
     assert not GroupRequest.objects.waiting().exists()
+    with pytest.raises(ValidationError, match="already has a governor group"):
+        ask()
 
 
 def test_a_group_that_is_made_or_matched_later_answers_too(cast, ask, south, group):

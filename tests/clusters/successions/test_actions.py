@@ -140,10 +140,14 @@ def test_only_schools_with_groups_or_people_are_proposed(old, academy, cast):
 
 def test_dismissing_lets_a_closed_school_leave(old, cast):
     succession = Succession.objects.create(predecessor=old, successor_urn=7)
+    with pytest.raises(ValidationError, match="The new school is not in the portal yet"):
+        actions.confirm(succession, by=cast.officer)
 
     actions.dismiss(succession, by=cast.officer)
 
     assert {period[2] for period in periods(old)} == {AUTUMN}
+    with pytest.raises(ValidationError, match="already decided this"):
+        actions.confirm(succession, by=cast.officer)
 
 
 @pytest.mark.django_db(transaction=True)

@@ -3,6 +3,7 @@
 from datetime import date, timedelta
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
@@ -13,6 +14,7 @@ from clusters.reorganisations.followers import codes_now
 from clusters.transfers import actions as transfers
 from config.tasks import reorganise
 from funding.models import Question
+from home.reorganising.actions import take_effect
 from outbox.models import Email, News
 from tests import factories
 from tests.funding.conftest import give_money
@@ -31,6 +33,32 @@ def agreed(own, by, other, agrees, **takes):
     if agrees:
         actions.agree(plan.parts.get(is_own=False), seen=plan.asked_at.isoformat(), by=agrees)
     return plan
+
+
+def test_a_plan_is_for_a_day_to_come_and_asks_another_council(cast, tomorrow, time_machine):
+    for day in timezone.localdate(), tomorrow + timedelta(days=3 * 365):
+        with pytest.raises(ValidationError, match="The day must be tomorrow or later"):
+            actions.plan(cast.ashworth, takes_effect_on=day, by=cast.officer)
+    plan = actions.plan(cast.ashworth, takes_effect_on=tomorrow, by=cast.officer)
+    with pytest.raises(ValidationError, match="First choose which council"):
+        actions.ask(plan, by=cast.officer)
+    actions.give(plan, cast.elsewhere, schools=[cast.moss_bank], by=cast.officer)
+    with pytest.raises(ValidationError, match="The plan has changed"):
+        actions.agree(plan.parts.get(is_own=False), seen="", by=cast.outsider)
+
+    time_machine.move_to(timezone.now() + timedelta(days=1))
+
+    with pytest.raises(ValidationError, match="The day must be tomorrow or later"):
+        actions.ask(plan, by=cast.officer)
+
+
+def test_nothing_moves_to_a_council_that_has_not_agreed(cast):
+    plan = agreed(cast.ashworth, cast.officer, cast.elsewhere, None, schools=[cast.moss_bank])
+    Reorganisation.objects.update(takes_effect_on=timezone.localdate())
+
+    take_effect(plan)  # the task had found it just before it was changed
+
+    assert School.objects.get(pk=cast.moss_bank.pk).authority == cast.ashworth
 
 
 def test_a_council_agrees_once(cast):

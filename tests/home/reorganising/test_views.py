@@ -162,9 +162,10 @@ def test_the_plan_takes_few_queries_however_many_schools_there_are(db, tomorrow,
     assert numbers[0] == numbers[1] <= 20
 
 
-def test_nobody_appoints_the_first_officer_of_another_council_that_has_schools(county, officer, plan):
+@pytest.mark.parametrize("make", [factories.school, factories.cluster])
+def test_nobody_appoints_the_first_officer_of_another_council_that_has_schools_or_groups(county, officer, plan, make):
     other = factories.authority("802", "Elsewhere")
-    factories.school(area=other)
+    make(area=other)
     mine = {"officer_name": "A. Friend", "officer_email": "friend@990.example"}
 
     checked = add(officer, council=other.pk, which="rest", **mine)
