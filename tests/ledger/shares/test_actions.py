@@ -171,6 +171,32 @@ def test_silence_counts_once_the_last_day_is_over(seven, invoice):
     assert actions.issue(invoice, by=seven.organiser).is_issued
 
 
+def test_the_last_day_itself_is_left_to_the_school_and_to_its_email(seven, invoice, time_machine):
+    def is_ready(sent_at):
+        Email.objects.update(state="sent", sent_at=sent_at, created_at=sent_at - timedelta(weeks=1))
+        return bool(SharedInvoice.objects.ready_to_issue())
+
+    time_machine.move_to(f"{invoice.answer_by}T23:00Z")
+    on_the_last_day = timezone.now()
+    assert not is_ready(on_the_last_day)
+
+    time_machine.shift(timedelta(hours=2))
+    assert is_ready(on_the_last_day)
+    assert not is_ready(timezone.now())
+
+
+def test_silence_counts_only_if_a_budget_holder_had_joined_when_the_school_was_asked(seven, invoice):
+    factories.post(factories.person(), seven.schools[1], "teacher")
+    factories.post(factories.person(), seven.schools[1], "sbm")
+    let_the_day_pass()
+    posts = seven.schools[1].posts
+    posts.update(accepted_at=invoice.asked_at)
+
+    for job, counts in ("sbm", True), ("head", False):
+        posts.filter(job=job).update(accepted_at=timezone.now() + timedelta(seconds=1))
+        assert bool(SharedInvoice.objects.ready_to_issue()) == counts
+
+
 SILENCE_DOES_NOT_COUNT = {
     "not accepted": lambda seven, invoice: seven.cluster.memberships.update(accepted_at=None),
     "accepted since": lambda seven, invoice: seven.cluster.memberships.update(accepted_at=timezone.now()),
@@ -220,6 +246,16 @@ def test_the_limit_is_for_all_that_12_months_bring_and_credits_make_no_room(seve
 
     with time_machine.travel(timezone.now() + timedelta(days=366)):
         assert actions.issue(second, by=seven.organiser).is_issued
+
+
+def test_what_a_school_agreed_and_the_silence_of_another_use_up_none_of_its_limit(seven, invoice):
+    earlier = seven.asked(parts=dict.fromkeys(seven.schools[1:3], 1), net_pence=2_000, vat_pence=0)
+    agree(share_of(earlier, seven.schools[1]), by=seven.heads[1])
+    let_the_day_pass()
+
+    actions.issue(earlier, by=seven.organiser)
+
+    assert actions.issue(invoice, by=seven.organiser).is_issued
 
 
 def test_what_was_cancelled_uses_up_none_of_the_limit(seven):
@@ -293,6 +329,7 @@ EMAILS = {
     "arrived too late": lambda: Email.objects.update(state="sent", sent_at=timezone.now() + timedelta(days=19)),
     "was only a reminder": lambda: Email.objects.update(state="sent", sent_at=timezone.now(), once="reminder"),
     "was never written": lambda: Email.objects.all().delete(),
+    "was another": lambda: Email.objects.update(state="sent", sent_at=timezone.now(), template="ledger/emails/other"),
 }
 
 

@@ -279,3 +279,26 @@ def test_whoever_issues_reads_why_a_school_that_has_left_holds_it_up(seven):
 
     with pytest.raises(ValidationError, match=r"School 102 isn’t in .*, so only an answer counts"):
         actions.issue(invoice, by=seven.organiser)
+
+
+def test_a_school_that_is_asked_again_has_ten_school_days_again(seven, time_machine):
+    ask(seven, {1: 100})
+    time_machine.move_to("2027-01-12T09:00Z")
+
+    change(seven, {1: 150})
+
+    assert str(SharedInvoice.objects.get().answer_by) == "2027-01-26"
+
+
+def test_a_school_that_is_added_by_a_change_must_answer(seven):
+    ask(seven, {1: 0, 2: 100})
+
+    assert share_of(change(seven, {1: 100, 2: 100}), seven.schools[1]).must_answer
+
+
+def test_whoever_asks_agrees_only_the_share_of_their_own_school(seven):
+    factories.post(seven.organiser, seven.schools[1], Job.SBM)
+
+    invoice = ask(seven, {1: 100, 2: 100})
+
+    assert [bool(share_of(invoice, school).answer) for school in seven.schools[1:3]] == [True, False]
