@@ -134,10 +134,14 @@ def test_the_organiser_sees_a_shared_invoice_that_nobody_can_answer(cast, now, s
 
 
 def test_nobody_waits_for_a_booking_that_nobody_can_approve(cast, draft):
+    booking = bookings.book(draft(day=21), by=cast.sbm)
+    booking.ends_at += timedelta(hours=1)
     leave(school=cast.brook_lane)
 
     with pytest.raises(ValidationError, match="can approve this now"):
         bookings.book(draft(), by=cast.sbm)
+    with pytest.raises(ValidationError, match="can approve this now"):
+        bookings.move(booking, seen=booking.version, by=cast.sbm)
 
 
 def test_officers_run_a_meeting_of_governors_once_its_booker_has_left(cast):

@@ -7,6 +7,7 @@ import time_machine
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
+from clusters.actions import close
 from funding.models import Budget, Round
 from funding.rounds import actions
 from funding.rounds.dates import suggested
@@ -109,6 +110,14 @@ def test_a_round_that_is_extended_is_announced_and_its_panel_is_asked_again(cast
     with time_machine.travel(f"{longer.closes_on + timedelta(days=1)}T10:00Z"):
         tell_panels()
     assert cast.lender.email in told()
+
+
+def test_a_round_of_a_closed_group_is_not_changed(cast, money):
+    planned = money.round
+    close(cast.cluster, reason="Merged", by=cast.officer)
+
+    with pytest.raises(ValidationError, match="North cluster was closed"):
+        actions.change(Round.objects.get(pk=planned.pk), by=cast.organiser)
 
 
 def test_no_request_goes_to_a_panel_whose_meeting_was_moved_and_is_over(cast, money):

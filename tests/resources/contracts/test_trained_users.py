@@ -8,7 +8,7 @@ from resources.models import TrainedUser
 from tests import factories
 from tests.closing import LATER, converts
 from tests.pages import send, submit, text
-from tests.resources.helpers import page
+from tests.resources.helpers import page, refusal_of
 
 
 @pytest.fixture
@@ -115,3 +115,9 @@ def test_agreeing_does_not_bring_back_someone_whom_the_school_just_took_off(add,
 def test_only_someone_else_is_said_to_be_asked(cast, add, site_manager):
     assert "Thank you. You’re listed." in add(cast.lender)
     assert "The person you asked will be listed" in add(site_manager)
+
+
+def test_a_school_outside_the_group_lists_nobody(cast, contract):
+    entry = TrainedUser(contract=contract, school=cast.far_away, person=cast.outsider)
+
+    assert "isn’t in North cluster" in refusal_of(actions.ask_trained_user, entry, by=cast.outsider)

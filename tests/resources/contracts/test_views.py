@@ -197,6 +197,9 @@ def test_a_school_that_has_left_must_join_again(cast, member, time_machine):
 
     with pytest.raises(ValidationError, match="has already left"):
         actions.stay(member, by=cast.sbm)
+    time_machine.move_to("2027-09-01T09:00Z")
+    with pytest.raises(ValidationError, match="The contract has ended"):
+        actions.stay(member, by=cast.sbm)
 
 
 def test_a_school_that_is_no_longer_in_the_group_cannot_stay(cast, member):

@@ -64,6 +64,12 @@ def test_people_count_where_they_work_on_the_day_and_have_accepted_their_post(ca
     assert not CoverRequest.objects.exists()
 
 
+def test_a_school_that_is_alone_in_its_group_has_nobody_to_ask(cast, need):
+    alone = need(group=cast.foreign_cluster, school=cast.far_away, qualification="")
+
+    assert "There is no other school in Far cluster" in refusal_of(actions.ask, alone, by=cast.outsider)
+
+
 def test_a_school_outside_the_group_does_not_ask(cast, need):
     assert "isn’t in North cluster" in refusal_of(actions.ask, need(school=cast.far_away), by=cast.outsider)
 

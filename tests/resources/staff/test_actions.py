@@ -398,6 +398,8 @@ def test_whoever_leaves_the_school_that_employs_them_is_no_longer_shared(cast, t
 def test_a_school_does_not_stop_paying_for_long_on_its_own_word(cast, therapist, add, agree, now):
     add(cast.moss_bank)
     agree()
+    late = Absence(shared=therapist, school=cast.moss_bank, starts_on=date(2027, 3, 18), ends_on=date(2027, 3, 26))
+    assert "when the sharing ends" in refusal_of(actions.be_away, late, by=cast.sbm)
     assert "Enter up to 2 weeks" in refusal_of(actions.be_away, away(therapist, cast.moss_bank, 4, 29), by=cast.sbm)
     absence = actions.be_away(away(therapist, cast.moss_bank, 4, 15), by=cast.sbm)
     assert "Enter up to 2 weeks" in refusal_of(actions.be_away, away(therapist, cast.moss_bank, 18, 29), by=cast.sbm)

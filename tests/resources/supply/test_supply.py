@@ -4,12 +4,13 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from clusters.actions import close
 from clusters.models import HistoryLine
 from resources.models import SupplyPerson
 from resources.supply import actions
 from tests import factories
 from tests.pages import queries, send, text
-from tests.resources.helpers import boxes, page
+from tests.resources.helpers import boxes, page, refusal_of
 
 TYPED = {"work": "caretaker", "skills": "Boilers", "days": ["0", "3"], **boxes("checked_on", "1 9 2026")}
 
@@ -172,3 +173,13 @@ def test_agreeing_does_not_bring_back_someone_whom_the_school_just_took_off(cast
 
     with pytest.raises(SupplyPerson.DoesNotExist):
         actions.agree(entry, skills="Boilers", days=[3], by=site_manager)
+
+
+def test_nobody_is_asked_for_a_group_that_their_school_is_not_in_or_that_is_closed(cast, site_manager):
+    said = {"work": "caretaker", "skills": "Boilers", "days": [0], "checked_on": timezone.localdate()}
+    entry = SupplyPerson(group=cast.foreign_cluster, school=cast.brook_lane, person=site_manager, **said)
+    assert "isn’t in Far cluster" in refusal_of(actions.ask, entry, by=cast.lender)
+
+    entry.group = close(cast.cluster, reason="Merged", by=cast.officer)
+
+    assert "North cluster was closed" in refusal_of(actions.ask, entry, by=cast.lender)
