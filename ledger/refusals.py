@@ -41,7 +41,7 @@ def unconfirmed_before(invoice, recharges):
     if not (invoice.corrects_id and refunded):
         return []
     earlier = Recharge.objects.with_changes(invoice.corrects).select_related("debtor_school", "debtor_fund")
-    # Asked for those that wait, PostgreSQL may read every recharge in the country.
+    # With this condition in the query, PostgreSQL may read every recharge in the country.
     waiting = [each for each in earlier.order_by("pk") if each.to_confirm_pence > 0]
     said = "A payment by {} hasn’t been confirmed yet. If it hasn’t arrived, undo it first, or it’s refunded anyway."
     return [said.format(debtor) for debtor in dict.fromkeys(each.debtor for each in waiting) if debtor in refunded]

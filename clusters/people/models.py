@@ -195,7 +195,8 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         return self.filter(school__in=schools, job__in=SOLE).select_related("user", "school").order_by("pk")
 
     def at_address(self, email):
-        """Those of the person who signs in with `email`."""
+        """Those of the person who signs in with `email`. Addresses are kept in lower case, and `iexact` can't use their
+        index."""
         return self.filter(user__email=email.lower()).select_related("user")
 
     def that_follow(self, post):

@@ -374,14 +374,16 @@ def test_who_works_at_a_school_that_would_pay_does_not_cancel_it(seven, steward)
         actions.cancel(invoice, reason="Wrong supplier", by=steward)
 
 
-def test_those_who_manage_the_groups_money_decide_about_a_fund_and_where_nobody_owes_anything(seven, steward):
+@pytest.mark.parametrize("job", ["organiser", "business manager"])
+def test_those_who_manage_the_groups_money_decide_about_a_fund_and_where_nobody_owes_anything(seven, steward, job):
+    manager = seven.organiser if job == "organiser" else steward
     fee = seven.issued(into_fund=seven.fund(), net_pence=70_000, vat_pence=0)
     own = seven.issued(parts={seven.schools[0]: 1})
 
     for invoice, head in (fee, seven.heads[0]), (own, seven.heads[1]):
         with pytest.raises(ValidationError, match="Ask an organiser or the business manager of the group"):
             actions.cancel(invoice, reason="Wrong amount", by=head)
-        assert actions.cancel(invoice, reason="Wrong amount", by=steward).is_credit_note
+        assert actions.cancel(invoice, reason="Wrong amount", by=manager).is_credit_note
 
 
 def test_only_what_is_issued_and_confirmed_can_be_cancelled_once_and_for_a_reason(seven):

@@ -148,7 +148,8 @@ def _programme_pdf(words):
 @public
 def events(request):
     """Events to come that anyone can go to. A country has thousands, so everyone shares a copy of the first page, which
-    is made anew every five minutes. Not with a query in the address: the links to other pages repeat it."""
+    is made anew every five minutes. An address with a `?` doesn't use the copy, because the links to other pages repeat
+    what follows it."""
     page = SimpleLazyObject(lambda: page_of(Event.objects.to_come().public().for_listing(), request))
     return render(request, "training/events/list.html", {"events": page})
 

@@ -92,7 +92,8 @@ class PlaceQuerySet(ScopedQuerySet):
         return self.filter(during__overlap=session.times[0])
 
     def of_person_during(self, user, session):
-        """Without the cast, the index of people and times can't look up the person, and PostgreSQL reads all of it."""
+        """Those of `user` at the time of `session`. Without the cast, PostgreSQL reads the whole index of people and
+        times."""
         return self.filter(person=Cast(user.pk, models.BigIntegerField())).during(session)
 
     def clashing_with(self, session, people):
