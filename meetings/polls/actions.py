@@ -203,7 +203,7 @@ def choose(date, *, reason="", by):
             return poll.meeting  # a second press
         raise ValidationError(f"{poll.why_closed} To hold the meeting on another day, move it.")
     if poll.cancelled_at or date.has_gone:
-        raise ValidationError(poll.why_closed or "That date has gone. Choose another.")
+        raise ValidationError(poll.why_closed if poll.cancelled_at else "That date has gone. Choose another.")
     of_members = date.answers.filter(school__in=members.member_schools(poll.group))
     answers = list(of_members.select_related("school", "given_by").order_by("school__name"))
     ruled_out = [each.school.short_name for each in answers if each.choice == PollAnswer.Choice.NO]

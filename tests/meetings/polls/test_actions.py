@@ -7,6 +7,7 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from accounts.models import User
+from clusters.models import HistoryLine
 from meetings import tasks
 from meetings.actions import schedule
 from meetings.answers import actions as answers
@@ -85,6 +86,15 @@ def test_undoing_the_last_answer_takes_back_that_everyone_has_answered(
     assert (emails.not_sent().filter(subject__endswith="choose a date").count(), news_to(cast.organiser)) == (1, [])
 
 
+def test_only_ones_own_answers_are_undone_and_only_for_some_minutes(cast, poll, answer, now):
+    answer(cast.moss_bank, "yes", by=cast.member)
+
+    for by, minutes in (cast.sbm, 0), (cast.member, 11):
+        now.shift(timedelta(minutes=minutes))
+        with pytest.raises(ValidationError, match="too late to undo"):
+            actions.undo(poll, cast.moss_bank, by=by)
+
+
 def test_who_has_not_answered_is_reminded_once_the_day_before_it_closes(cast, poll, answer, told, now):
     answer(cast.moss_bank, "yes", "yes", "yes", by=cast.member)
     answer(cast.ferndale, "yes", by=cast.third)
@@ -107,6 +117,7 @@ def test_after_the_last_day_nobody_answers_and_whoever_asked_can_choose(cast, po
         answer(cast.moss_bank, "yes", by=cast.member)
     tasks.follow_polls()
     tasks.follow_polls()
+    actions.tell_it_closed(poll)  # a second worker
 
     assert told() == {cast.organiser.email: ["Spring meeting: replies have closed, choose a date"]}
     assert actions.choose(poll.dates.first(), by=cast.organiser).poll == poll
@@ -134,6 +145,9 @@ def test_choosing_books_the_meeting_and_keeps_what_was_answered(cast, poll, answ
     # "If need be" is asked again.
     assert told()[cast.third.email] == ["Spring meeting, Thursday 14 January: is Ferndale coming?"]
     assert Poll.objects.get().meeting == meeting
+    assert actions.choose(poll.dates.all()[1], by=cast.organiser) == meeting
+    with pytest.raises(ValidationError, match="has chosen"):
+        actions.cancel(poll, by=cast.organiser)
 
 
 def test_a_date_that_a_school_ruled_out_needs_a_reason_which_everyone_reads(cast, poll, answer):
@@ -153,6 +167,8 @@ def test_a_school_suggests_a_date_which_is_asked_once_an_organiser_adds_it(cast,
         answer(school, "yes", "yes", "yes", by=by)
     told()
 
+    with pytest.raises(ValidationError, match="must start in the future"):
+        actions.suggest(poll, cast.moss_bank, starts_at=timezone.now(), by=cast.member)
     suggested = actions.suggest(poll, cast.moss_bank, starts_at=datetime(2027, 1, 21, 9, tzinfo=UTC), by=cast.member)
     assert told() == {cast.organiser.email: ["Moss Bank suggests Thursday 21 January, 9am"]}
     assert len(Grid(poll).columns) == 3
@@ -161,6 +177,17 @@ def test_a_school_suggests_a_date_which_is_asked_once_an_organiser_adds_it(cast,
 
     assert told() == {cast.third.email: ["Spring meeting: does Thursday 21 January suit you too?"]}
     assert Grid(poll).columns[-1].roll == [(cast.brook_lane, "yes"), (cast.ferndale, "wait"), (cast.moss_bank, "yes")]
+
+
+def test_offering_a_date_a_second_time_asks_nobody_again(cast, poll, now, told):
+    suggested = actions.suggest(poll, cast.moss_bank, starts_at=datetime(2027, 1, 21, 9, tzinfo=UTC), by=cast.member)
+    actions.offer(suggested, by=cast.organiser)
+    now.shift(timedelta(days=1))
+    told()
+
+    actions.offer(suggested, by=cast.organiser)
+
+    assert told() == {}
 
 
 def test_once_cancelled_nobody_answers_or_chooses(cast, poll, answer, told):
@@ -173,6 +200,7 @@ def test_once_cancelled_nobody_answers_or_chooses(cast, poll, answer, told):
         answer(cast.moss_bank, "yes", by=cast.member)
     with pytest.raises(ValidationError, match="This group is no longer looking for a date"):
         actions.choose(poll.dates.first(), by=cast.organiser)
+    assert HistoryLine.objects.filter(text__startswith="stopped looking").count() == 1
 
 
 def test_the_weekdays_that_ruled_out_the_same_schools_before_are_named(cast, poll):

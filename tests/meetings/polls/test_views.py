@@ -318,6 +318,15 @@ def test_a_suggested_date_that_has_gone_is_not_offered(cast, poll, sign_in, now,
     assert told() == {}
 
 
+def test_whoever_chooses_a_date_that_has_gone_reads_that_they_can_choose_another(cast, poll, sign_in, now):
+    first = poll.dates.first()
+    now.move_to(first.starts_at)
+
+    refused = send(sign_in(cast.organiser), page("choose_date", first))
+
+    assert "That date has gone. Choose another." in text(refused)
+
+
 def test_the_chair_is_told_to_choose_once_whoever_asked_has_left(cast, draft, times, now, told):
     chair = factories.person("chair@governors.example")
     factories.post(chair, cast.governors, "chair")
