@@ -27,6 +27,7 @@ register.filter("london_time", lambda value: dates.clock(value) if value is not 
 register.filter("london_datetime", lambda value: dates.moment(value) if value else "")
 register.filter("london_range", dates.span)
 register.filter("browser_name", wording.browser)
+register.filter("lower_first", wording.lower_first)
 register.filter("possessive", wording.possessive)
 register.filter("near_day", lambda value: dates.near_day(value) if value else "")
 register.filter("date_only", lambda value: dates.short_day(value) if value else "")

@@ -246,6 +246,13 @@ def test_someone_who_can_book_nothing_is_not_told_to_try_another_day(cast, minib
     assert "There’s nothing for you to book" in words(sign_in(teacher).get(reverse("resources:list")))
 
 
+def test_a_price_keeps_the_capitals_of_vat(cast, share, sign_in):
+    bus, client = share(capacity=16, rate_pence=1250, rate_unit="hour", vat_percent=20), sign_in(cast.sbm)
+
+    for address in bus.get_absolute_url(), reverse("resources:list") + "?date=2027-01-14":
+        assert ", £12.50 an hour plus 20% VAT" in words(client.get(address))
+
+
 def test_emptying_the_price_makes_it_free(cast, share, sign_in):
     bus = share(rate_pence=1250, rate_unit="hour", vat_percent=20)
 

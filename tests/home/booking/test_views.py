@@ -9,6 +9,7 @@ import pytest
 from django.db import transaction
 from django.urls import reverse
 
+from clusters.actions import close
 from clusters.models import School
 from clusters.permissions.table import Job
 from meetings.models import ClosedDay, Meeting
@@ -40,6 +41,15 @@ def test_a_meeting_is_booked_with_one_press(cast, sign_in, booking):
     assert booked.redirect_chain == [(meeting.get_absolute_url(), 302)]
     assert str(meeting.when) == "Monday 30 November 2026, 1:30pm to 3:30pm"
     assert [str(answer) for answer in meeting.answers.all()] == ["Brook Lane is coming"]
+
+
+def test_a_closed_group_says_so_before_anything_is_typed(cast, sign_in, booking):
+    close(cast.cluster, reason="Merged", by=cast.officer)
+
+    page = sign_in(cast.officer).get(booking)
+
+    assert "so nothing can be added or changed" in text(page)
+    assert 'value="save"' not in page.text
 
 
 @pytest.mark.parametrize("link", ["[Join the meeting](https://meet.example/north)", "[to follow]"])

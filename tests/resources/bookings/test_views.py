@@ -329,3 +329,10 @@ def test_a_governor_can_change_a_booking_by_a_seat_or_as_the_lender(cast, bookin
         factories.post(person, cast.moss_bank, "governor")
 
     assert why_not_changed(booking, by=person) == ""
+
+
+@pytest.mark.parametrize(("vat", "said"), [(20, "about £36.00 without VAT"), (None, "about £36.00")])
+def test_the_sum_beside_the_button_says_if_it_leaves_out_vat(cast, share, sign_in, vat, said):
+    address = share(vat_percent=vat).get_absolute_url()
+
+    assert f"{said}</span>" in text(sign_in(cast.sbm).get(f"{address}?date=2027-01-14&start=10am&end=1pm"))
