@@ -8,7 +8,7 @@ from clusters.emails import tell_members
 from clusters.permissions.people import people_with
 from clusters.permissions.table import MONEY_MANAGERS, WHO_MAY, Permission
 from common.money import pounds
-from ledger.recharges.calculation import next_steps
+from ledger.recharges.calculation import instead_of_refunds, next_steps
 from ledger.vat import cost_of
 from outbox import actions as outbox
 
@@ -25,6 +25,7 @@ def asked(invoice, shares, recharges, *, only, by, before=None, why="", once="",
     told = {school: own for school, own in _by_school(shares, recharges).items() if school in asked}
     for school in told:
         told[school]["before"] = (before or {}).get(school)
+        told[school]["steps"] += instead_of_refunds(invoice, recharges, school)
     _send("asked", invoice, told, by=by, once=once, why=why, but=but, hides_vat=_nobody_pays_vat(invoice, recharges))
 
 

@@ -48,11 +48,13 @@ def from_decision(decision, user):
 
 def _to_agree(user):
     shares = Share.objects.where(user, may=Permission.SHARE_AGREE).asked().to_answer().for_listing()
-    fields = ["net_pence", "vat_pence", "school__type", "invoice__corrects", *OF_INVOICE, *school_names("school")]
-    for share in shares.only(*fields)[:AT_MOST]:
+    fields = ["net_pence", "vat_pence", "asked_pence", "school__type", "invoice__corrects", *OF_INVOICE]
+    for share in shares.only(*fields, *school_names("school"))[:AT_MOST]:
         invoice, cost = share.invoice, cost_of(share)
         text = f"Agree to spend {pounds(cost)}?"
-        if invoice.corrects_id:  # a school that must pass on a supplier's credit is asked too
+        if share.pays_more_than_its_share:
+            text = f"Agree to pay or credit {pounds(share.asked_pence)}?"
+        elif invoice.corrects_id:
             text = f"Agree to spend {pounds(cost)} more?" if cost > 0 else "Agree a correction?"
         detail = f"{possessive(share.school.short_name)} share of {invoice}"
         yield ToDo(text, detail, "Reply", invoice.get_absolute_url(), invoice.answer_by, invoice.group, label=detail)

@@ -30,7 +30,7 @@ from ledger.models import Fund, InvoiceFile, Recharge, SharedInvoice, with_statu
 from ledger.overview import Overview
 from ledger.parties import is_deserted
 from ledger.preview import Preview
-from ledger.recharges.calculation import new_recharges
+from ledger.recharges.calculation import already_paid, new_recharges
 from ledger.shares import asking
 from ledger.shares.models import with_silence
 from ledger.sources import source_of
@@ -43,6 +43,7 @@ HEADER += ["CFR code", "Supplier", "Invoice number", "Net", "VAT", "Total", "Spl
 HEADER += ["Added by", "Issued by", "Why it cancels or corrects"]
 
 CORRECT_INSTEAD = "If the cost or a share is wrong, whoever added it or manages the group’s money can correct it."
+HAS_CLOSED = "{} has closed, so nobody there is told. Settle any payment or refund with its council or trust."
 NOT_AGAIN = "The group is closed, so it can’t be added again"
 HAS_CHANGED = "Someone has just changed this shared invoice. Go back and check it first."
 
@@ -357,6 +358,7 @@ def cancel(request, invoice):
     told, _ = _who_is_told(invoice.shares.all(), recharges)
     closed = [school for school in schools_told(invoice.shares.all(), recharges) if is_deserted(school)]
     refusal = refusals.why_not_cancelled(invoice, recharges, by=request.user)
+    paid = [] if refusal else already_paid(recharges)  # whoever is refused may not see what other schools have paid
     return form_page(
         request,
         CancelForm(
@@ -364,10 +366,7 @@ def cancel(request, invoice):
         ),
         lambda form: actions.cancel(invoice, **form.cleaned_data, by=request.user),
         lead=CORRECT_INSTEAD if invoice.can_be_added_again and not refusal else "",
-        warnings=[
-            f"{school} has closed, so nobody there is told. Settle any payment or refund with its council or trust."
-            for school in closed
-        ],
+        warnings=[*paid, *(HAS_CLOSED.format(school) for school in closed)],
         told=told,
         refusal=refusal,
         stops=True,
@@ -383,7 +382,8 @@ def _cancelling(invoice):
         happens = [
             "Each share goes back to what it was before this correction",
             "Schools whose share it lowered owe the difference again",
-            "Schools whose share it raised no longer owe the difference, or get it back",
+            "Schools whose share it raised no longer owe the difference",
+            "Anything already paid for the correction must be refunded",
         ]
     else:
         title, button = f"Cancel and credit {invoice}?", "Cancel and credit it"

@@ -21,6 +21,7 @@ from ledger.allocation import allocate
 from ledger.models import PaidLine, Share, SharedInvoice
 from ledger.parties import is_deserted
 from ledger.recharges.calculation import new_recharges
+from ledger.shares.asking import to_pay
 from ledger.shares.lines import new_shares, save_lines, with_payers
 from ledger.vat import cost_of
 
@@ -98,11 +99,16 @@ def differences(invoice, totals, parts, before):
 
 
 def who_is_asked(invoice, totals, lines):
-    """The schools that would have to agree if `invoice` were corrected to `totals` by `lines`, its `differences`."""
+    """{school: its Share with `asked_pence`, not saved} of those that would have to agree if `invoice` were corrected
+    to `totals` by `lines`, its `differences`."""
     net, vat = (new - old for new, old in zip(totals, totals_now(invoice), strict=True))
     correction = SharedInvoice(corrects=invoice, into_fund=invoice.into_fund, net_pence=net, vat_pence=vat)
-    shares = with_payers(correction, lines, _paid_differences(correction))
-    return [share.school for share in shares if share.needs_agreement]
+    paid = _paid_differences(correction)
+    shares = with_payers(correction, [copy.copy(line) for line in lines], paid)
+    recharges = new_recharges(correction, shares, paid)
+    for share in shares:
+        share.invoice, share.asked_pence = correction, to_pay(share, recharges)
+    return {share.school: share for share in shares if share.needs_agreement}
 
 
 def last_correction(invoice):

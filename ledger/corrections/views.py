@@ -79,7 +79,11 @@ def _who_agrees(lines, asked, user):
         yield f"We ask {listed(school.short_name for school in others)} to agree"
     leaders = members.budget_holders_by_school(list(dict.fromkeys([*asked, *more])))
     for school, people in leaders:
-        if speaks_for(school, user):
+        if speaks_for(school, user) and school in asked and asked[school].pays_more_than_its_share:
+            pays = f"{school} pays or credits {pounds(asked[school].asked_pence)} to others"
+            rises = f". Its own share rises by {more[school]}" if school in more else ""
+            yield f"By saving, you agree that {pays}{rises}"
+        elif speaks_for(school, user):
             what = f"that {school} pays {more[school]} more" if school in more else f"this for {school}"
             yield f"By saving, you agree {what}"
         elif school not in asked:

@@ -129,6 +129,22 @@ def next_steps(recharges, school):
     return list(filter(None, steps))
 
 
+def instead_of_refunds(invoice, recharges, school):
+    """A further step for a `school` that is asked to refund others by a correction. Who has paid is known only when it
+    is issued."""
+    refunds = invoice.corrects_id and any(each.payer == school and each.payable_pence < 0 for each in recharges)
+    return ["If a school that you refund hasn’t paid you yet, the refund comes off what it owes."] if refunds else []
+
+
+def already_paid(recharges):
+    """A sentence for each school or fund that has been paid any of `recharges`, which need `paid_pence`. Small amounts
+    of other invoices that were paid with them are left out."""
+    paid = Counter()
+    for recharge in recharges:
+        paid[recharge.payee] += min(abs(recharge.paid_pence), abs(recharge.payable_pence))
+    return [f"{payee} has already been paid {pounds(pence)} for this." for payee, pence in paid.items() if pence]
+
+
 def _what_is_cleared(correction, school):
     """The earlier recharges of which nothing is left to pay, if `correction` has just been issued; otherwise empty."""
     cleared = getattr(correction, "cleared", [])

@@ -73,7 +73,7 @@ def send_question(invoice, only, recharges, **how):
 def keep_what_is_asked(shares, recharges):
     """Save what the school of each of `shares` would pay by `recharges`."""
     for share in shares:
-        share.asked_pence = _to_pay(share, recharges)
+        share.asked_pence = to_pay(share, recharges)
     Share.objects.bulk_update(shares, ["asked_pence"])
 
 
@@ -81,10 +81,11 @@ def who_pays_more_than_asked(shares, recharges):
     """The schools that `recharges` charge more than they were asked to pay. That happens when a school changes council
     or type, so that a journal becomes an invoice with VAT."""
     asked = [share for share in shares if share.asked_pence is not None]
-    return [share.school for share in asked if _to_pay(share, recharges) > share.asked_pence]
+    return [share.school for share in asked if to_pay(share, recharges) > share.asked_pence]
 
 
-def _to_pay(share, recharges):
+def to_pay(share, recharges):
+    """What the school of `share` pays or credits by `recharges`, in pence."""
     return sum(abs(each.payable_pence) for each in recharges if each.payer == share.school)
 
 
@@ -156,6 +157,6 @@ def _reply_with_amount(answer, share, *, by):
     """Answer a school's question with its new `share`, unless someone has written a reply."""
     begins = "Your share is now"
     if answer.is_question or answer.reply.startswith(begins):
-        answer.reply = f"{begins} {pounds(share.gross_pence)}."
+        answer.reply = f"{begins} {pounds(cost_of(share))}."
         answer.replied_at, answer.replied_by = timezone.now(), by
         answer.save()

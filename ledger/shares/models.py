@@ -16,6 +16,7 @@ from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from common import dates
 from ledger.allocation import place_of
+from ledger.vat import cost_of
 from outbox.models import Email, label_of
 
 A_YEAR = timedelta(days=365)
@@ -140,11 +141,9 @@ class ShareQuerySet(LineQuerySet):
         return self.alias(day=DELIVERED_ON).filter(STANDS, promised, day__gte=year.ends_on).not_issued_in(year)
 
     def agreed_by_silence(self):
-        """Shares issued in the last 12 months about which the school was asked and didn't answer. Credits are left out:
-        they would make room for more. So is what was cancelled."""
+        """Shares issued in the last 12 months, and not cancelled, that the school was asked about and didn't answer."""
         lately = self.filter(invoice__issued_at__gt=timezone.now() - A_YEAR, invoice__asked_at__isnull=False)
-        silent = lately.needing_agreement().unanswered()
-        return silent.filter(invoice__credit_note=None, net_pence__gte=0, vat_pence__gte=0)
+        return lately.needing_agreement().unanswered().filter(invoice__credit_note=None)
 
     def needing_agreement(self):
         """Those of schools that would pay."""
@@ -207,6 +206,18 @@ class Share(Line):
         is_asked = self.answer and self.answer.is_question
         return f"{self.invoice.version} {self.answer.queried_at.timestamp()}" if is_asked else str(self.invoice.version)
 
+    @property
+    def pays_more_than_its_share(self):
+        """Whether the school is asked for more than this share costs it, as when it passes on a supplier's credit.
+        VAT that it reclaims counts as more only in a correction, where the same sum could be a refund."""
+        own = cost_of(self) if self.invoice.corrects_id else self.gross_pence
+        return (self.asked_pence or 0) > max(own, 0)
+
+    @property
+    def pence_to_pay(self):
+        """What the school would pay or credit to others; its share if it was asked before that sum was kept."""
+        return cost_of(self) if self.asked_pence is None else self.asked_pence
+
     silence_counts = False
     """Until `with_silence` finds that it does."""
 
@@ -227,8 +238,8 @@ def with_silence(shares, *, check_delivery=False):
 
     It does if, when the schools were asked, the school had itself accepted its place in the group, and had someone who
     can answer, and an email reached them; and if the share and all that the school left unanswered in the last 12
-    months are within its limit. A change of shares always needs an answer, and so does a share that `must_answer`
-    or that a QuestionedInvoice applies to.
+    months are within its limit. A correction or credit always needs an answer, because the share doesn't say what the
+    school would pay. So does a share that `must_answer` or that a QuestionedInvoice applies to.
 
     Until the last day is over the email is assumed to arrive, unless `check_delivery` is set.
     """
@@ -236,7 +247,7 @@ def with_silence(shares, *, check_delivery=False):
     for share in shares:
         share.silence_counts = False
     open_ = [share for share in shares if share.invoice.is_asked and not share.invoice.why_closed]
-    silent = [share for share in open_ if share.needs_agreement and not share.answer]
+    silent = [share for share in open_ if share.needs_agreement and share.gross_pence > 0 and not share.answer]
     silent = [share for share in silent if not (share.must_answer or share.invoice.corrects_id)]
     if not silent:
         return shares
@@ -264,7 +275,7 @@ def with_silence(shares, *, check_delivery=False):
         since = accepted.get(member), led.get(share.school_id)
         could_answer = all(at and at <= share.invoice.asked_at for at in since)
         pence = share.gross_pence + unanswered.get(share.school_id, 0)
-        share.silence_counts = could_answer and 0 < share.school.silence_limit_pence >= pence
+        share.silence_counts = could_answer and pence <= share.school.silence_limit_pence
     to_check = [share for share in silent if share.silence_counts and (check_delivery or share.invoice.is_past_answers)]
     reached = _who_was_reached({share.invoice for share in to_check}) if to_check else {}
     for share in to_check:

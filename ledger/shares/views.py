@@ -11,7 +11,7 @@ from common.wording import count, listed, possessive
 from ledger.allocation import pennies_left, workings
 from ledger.corrections.actions import shares_after
 from ledger.models import Share, SharedInvoice
-from ledger.recharges.calculation import new_recharges, next_steps
+from ledger.recharges.calculation import instead_of_refunds, new_recharges, next_steps
 from ledger.shares import actions
 from ledger.shares.emails import managers_of
 from ledger.shares.forms import AnswerForm, ReplyForm, SilenceLimitForm
@@ -25,6 +25,7 @@ def agree(request, share):
     invoice, refusal = share.invoice, actions.why_closed(share)
     with_silence([share], check_delivery=True)
     recharges = [] if refusal else new_recharges(invoice, list(invoice.shares.by_member()))
+    steps = next_steps(recharges, share.school) + instead_of_refunds(invoice, recharges, share.school)
 
     def act(form):
         if form.cleaned_data["answer"] == "agree":
@@ -50,7 +51,7 @@ def agree(request, share):
         act,
         title=f"{possessive(share.school)} share of {invoice}",
         about="ledger/shares/_share.html",
-        happens=[f"If it goes ahead: {step}" for step in next_steps(recharges, share.school)],
+        happens=[f"If it goes ahead: {step}" for step in steps],
         refusal=refusal,
         button="Save the answer",
         done=done,

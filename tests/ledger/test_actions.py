@@ -121,7 +121,7 @@ def test_only_schools_that_would_pay_more_are_asked_again(seven, emails_to):
     answers = {share.school: share.answer for share in invoice.shares.all()}
     assert answers[seven.schools[1]].is_agreed
     assert answers[seven.schools[2]] is None
-    assert answers[seven.schools[3]].reply == "Your share is now £93.74."
+    assert answers[seven.schools[3]].reply == "Your share is now £78.12."
     assert [email.state for email in emails_to(seven.heads[1])] == ["queued"]
     assert [email.state for email in emails_to(seven.heads[2])] == ["withdrawn", "queued"]
     assert emails_to(seven.heads[2])[-1].subject.startswith("Changed: agree your share")

@@ -9,7 +9,7 @@ from django.test.utils import CaptureQueriesContext
 from accounts.models import User
 from common.money import pounds
 from ledger import actions, home
-from ledger.corrections.actions import correct
+from ledger.corrections.actions import add, correct
 from ledger.payments import actions as payments
 from ledger.shares.actions import agree, query
 from tests import factories
@@ -41,8 +41,8 @@ def test_a_school_has_to_agree_its_share_by_a_day(seven, name, whose):
     ("total", "own_part", "asked", "question"),
     [
         (12_000, 1, 1, "Agree to spend £10.00 more?"),
-        (8_000, 1, 2, "Agree a correction?"),  # the school that paid the supplier passes a credit on
-        (8_000, 0, 2, "Agree a correction?"),
+        (8_000, 1, 2, "Agree to pay or credit £10.00?"),  # the school that paid the supplier passes a credit on
+        (8_000, 0, 2, "Agree to pay or credit £20.00?"),
     ],
 )
 def test_a_correction_is_not_taken_for_a_whole_share(seven, total, own_part, asked, question):
@@ -52,6 +52,12 @@ def test_a_correction_is_not_taken_for_a_whole_share(seven, total, own_part, ask
     actions.ask(correction, by=seven.organiser, answer_by=date(2099, 7, 1))
 
     assert question in dict(waiting(seven.heads[asked]))
+
+
+def test_a_correction_that_costs_a_school_nothing_names_no_sum(seven):
+    add(seven.issued(vat_pence=0), totals=(125_000, 25_000), parts=seven.parts, reason="VAT", by=seven.organiser)
+
+    assert "Agree a correction?" in dict(waiting(seven.heads[1]))
 
 
 def test_those_who_issue_the_recharges_answer_questions_first(seven):

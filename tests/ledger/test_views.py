@@ -444,6 +444,26 @@ def test_issuing_names_the_schools_whose_silence_counts_and_tells_whoever_paid_t
         assert str(seven.organiser) not in said.partition("Who gets an email")[2]
 
 
+def test_whoever_cancels_reads_how_much_has_been_paid(seven, sign_in):
+    invoice, client = seven.issued(net_pence=700_00, vat_pence=140_00), sign_in(seven.heads[0])
+    assert "already been paid" not in words(client.get(page("cancel", invoice)))
+
+    for recharge in invoice.recharges.all()[:2]:
+        seven.pay(recharge)
+
+    assert "School 101 has already been paid £200.00 for this." in words(client.get(page("cancel", invoice)))
+
+
+def test_a_school_that_cannot_cancel_does_not_read_what_others_have_paid(seven, sign_in):
+    invoice = seven.issued()
+    seven.pay(invoice.recharges.get(debtor_school=seven.schools[2]))
+
+    shown = words(sign_in(seven.heads[1]).get(page("cancel", invoice)))
+
+    assert "Ask the business manager of School 101 to cancel it" in shown
+    assert "£" not in shown
+
+
 def test_withdrawing_and_cancelling_are_confirmed_first(seven, sign_in):
     drafted, issued, client = seven.drafted(), seven.issued(title="First aid"), sign_in(seven.organiser)
 

@@ -11,11 +11,12 @@ from django.utils import timezone
 from clusters.models import School
 from common.money import pounds
 from ledger.actions import ask, cancel, withdraw
-from ledger.corrections.actions import correct
+from ledger.corrections.actions import add, correct
 from ledger.models import SharedInvoice
 from ledger.payments.actions import confirm as confirm_payment
 from ledger.payments.actions import record
 from ledger.refusals import why_not_issued
+from ledger.shares.actions import query
 from outbox.models import Email
 from tests.ledger.pages import page, row_of
 from tests.pages import confirm, most_joins_around_a_union, press, queries, submit, text, words
@@ -304,8 +305,11 @@ def test_whoever_issues_a_refund_is_warned_of_a_payment_that_is_not_confirmed(se
     assert re.findall(r"A payment by (.+?) hasn’t been confirmed", warned) == ["School 102"]
 
 
-def test_an_academy_reads_what_it_agrees_when_only_the_vat_is_corrected(seven, sign_in):
-    School.objects.filter(pk=seven.schools[1].pk).update(type="Academy converter")
+@pytest.mark.parametrize(
+    ("kind", "button"), [("Academy converter", "Agree to pay or credit £36.00"), ("Community school", "Agree the VAT")]
+)
+def test_a_school_reads_what_it_agrees_when_only_the_vat_is_corrected(seven, sign_in, kind, button):
+    School.objects.filter(pk=seven.schools[1].pk).update(type=kind)
     change = correct(
         seven.issued(vat_pence=0), parts=seven.parts, totals=(125_000, 25_200), reason="VAT", by=seven.organiser
     )
@@ -313,7 +317,7 @@ def test_an_academy_reads_what_it_agrees_when_only_the_vat_is_corrected(seven, s
 
     shown = words(sign_in(seven.heads[1]).get(change.get_absolute_url()))
 
-    assert ("Only the VAT changes: £36.00" in shown, "Agree £0.00" in shown) == (True, False)
+    assert f"only by VAT that it can reclaim: £36.00. {button}" in shown
 
 
 def test_a_school_that_only_shares_the_correction_and_leaves_is_not_led_nowhere(seven, sign_in, invoice, late):
@@ -340,3 +344,120 @@ def test_issuing_says_that_schools_owe_only_if_they_do(seven, sign_in, invoice, 
     issued = submit(sign_in(seven.organiser), "ledger:issue", change.pk)
 
     assert f"We’re telling {said}" in words(issued)
+
+
+@pytest.mark.parametrize(
+    ("payer_part", "asked", "total", "button"),
+    [
+        (0, 2, 1_000, "Agree to pay or credit £90.00"),
+        (1, 2, 1_000, "Agree to pay or credit £45.00"),
+        (1, 1, 12_000, "Agree £10.00"),
+    ],
+)
+def test_the_button_names_what_a_school_would_pay_if_that_is_more_than_its_share(
+    seven, sign_in, payer_part, asked, total, button
+):
+    parts = {seven.schools[2]: payer_part, seven.schools[1]: 1}
+    invoice = seven.issued(net_pence=10_000, vat_pence=0, parts=parts, payers={seven.schools[2]: (10_000, 0)})
+    change = ask(
+        correct(invoice, totals=(total, 0), parts=parts, reason="Misprint", by=seven.organiser), by=seven.organiser
+    )
+
+    client = sign_in(seven.heads[asked])
+    shown = words(client.get(change.get_absolute_url()))
+
+    assert f"{button} Ask about it" in shown
+    assert ("School 103 pays or credits" in shown) == (asked == 2)
+    share = change.shares.get(school=seven.schools[asked])
+    for said in Email.objects.to(seven.heads[asked]).last().text, words(client.get(page("agree", share))):
+        assert ("the refund comes off what it owes" in said) == (asked == 2)
+
+
+@pytest.mark.parametrize(
+    ("asked", "own_places", "net", "vat", "shares_it", "button"),
+    [
+        (2, 9, "50,000", "10,000", 104, "£5,000.00"),
+        (2, 5, "50,000", "10,000", 104, "£8,333.33"),  # as much as the VAT on its own share
+        (1, 9, "45,000", "9,000", 102, "£400.00"),
+    ],
+)
+def test_vat_that_a_correction_adds_does_not_hide_what_a_school_would_pay(
+    seven, sign_in, asked, own_places, net, vat, shares_it, button
+):
+    """The school that paid refunds one that drops out. An academy's lower share comes to more with VAT."""
+    School.objects.filter(pk=seven.schools[1].pk).update(type="Academy converter")
+    parts, payers = {seven.schools[1]: 1, seven.schools[2]: own_places}, {seven.schools[2]: (5_000_000, 0)}
+    invoice, client = (
+        seven.issued(net_pence=5_000_000, vat_pence=0, parts=parts, payers=payers),
+        sign_in(seven.organiser),
+    )
+    typed = {"reason": "VAT was left out", "net": net, "vat": vat}
+    for urn, places in ((103, own_places), (shares_it, 1)):
+        typed |= {f"takes_school_{urn}": "on", f"figure_school_{urn}": places}
+    confirm(client, client.post(page("correct", invoice), typed))
+
+    shown = words(sign_in(seven.heads[asked]).get(invoice.corrections.get().get_absolute_url()))
+
+    assert f"Agree to pay or credit {button} Ask about it" in shown
+
+
+@pytest.mark.parametrize(
+    ("net", "places", "said"),
+    [("100", 0, "£900.00 to others"), ("1,000", 1, "£500.00 to others. Its own share rises by £250.00")],
+)
+def test_whoever_corrects_reads_what_their_own_school_would_refund(seven, sign_in, net, places, said):
+    invoice = seven.issued(net_pence=100_000, vat_pence=0, parts={seven.schools[0]: 0, seven.schools[1]: 2})
+    typed = {"net": net, "figure_school_101": places, "figure_school_103": places}
+    typed |= {"takes_school_101": "on", "takes_school_103": "on", "reason": "Misprint"}
+
+    checked = submit(sign_in(seven.organiser), "ledger:correct", invoice.pk, **typed)
+
+    assert f"By saving, you agree that School 101 pays or credits {said}" in words(checked)
+
+
+@pytest.mark.parametrize("question", ["", "Why?"])
+def test_a_school_that_leaves_reads_what_a_correction_would_have_it_refund(seven, sign_in, question):
+    payer, parts = seven.schools[2], {seven.schools[1]: 1}
+    invoice = seven.issued(net_pence=10_000, vat_pence=0, parts=parts, payers={payer: (10_000, 0)})
+    client = sign_in(seven.organiser)
+    confirm(client, submit(client, "ledger:correct", invoice.pk, net="10", reason="Misprint"))
+    if question:
+        query(invoice.corrections.get().shares.get(school=payer), reason=question, by=seven.heads[2])
+
+    leaving = reverse("leave_group", args=[seven.cluster.memberships.get(school=payer).pk])
+
+    assert ("questioned (£90.00 to pay or credit)" if question else "£90.00 to pay or credit if") in words(
+        sign_in(seven.heads[2]).get(leaving)
+    )
+
+
+def test_a_refund_that_equals_the_schools_own_share_with_vat_is_named(seven, sign_in):
+    payer, other = seven.schools[2], seven.schools[1]
+    invoice = seven.issued(
+        net_pence=1200_00, vat_pence=240_00, parts={payer: 1, other: 1}, payers={payer: (1200_00, 240_00)}
+    )
+    change = add(invoice, totals=(1100_00, 220_00), parts={payer: 1}, reason="Dropped out", by=seven.organiser)
+
+    assert "Agree to pay or credit £600.00" in words(sign_in(seven.heads[2]).get(change.get_absolute_url()))
+
+
+def test_what_a_school_has_paid_the_supplier_is_not_still_owed(seven, sign_in):
+    payer, other = seven.schools[2], seven.schools[1]
+    invoice = seven.issued(net_pence=1000_00, vat_pence=0, parts={payer: 9, other: 1}, payers={payer: (1000_00, 0)})
+    add(invoice, totals=(1500_00, 0), parts={payer: 1}, reason="Dearer", by=seven.organiser)
+
+    leaving = reverse("leave_group", args=[seven.cluster.memberships.get(school=payer).pk])
+
+    assert "£100.00 to pay or credit if" in words(sign_in(seven.heads[2]).get(leaving))
+
+
+def test_whoever_cancels_a_correction_reads_what_was_paid_for_it(seven, sign_in, invoice):
+    change = seven.issued(
+        correct(invoice, totals=(1600_00, 320_00), parts=seven.parts, reason="Dearer", by=seven.organiser)
+    )
+    seven.pay(change.recharges.first())
+
+    shown = words(sign_in(seven.heads[0]).get(page("cancel", change)))
+
+    assert "School 101 has already been paid £50.00 for this." in shown
+    assert "Anything already paid for the correction must be refunded" in shown

@@ -238,6 +238,7 @@ def test_the_limit_is_for_all_that_12_months_bring_and_credits_make_no_room(seve
     seven.cluster.memberships.update(accepted_at=timezone.now())
     first, second = silent(seven, net_pence=60_000), silent(seven, net_pence=60_000)
     credit = silent(seven, net_pence=-60_000, payers={seven.schools[1]: (-60_000, 0)})
+    agree(share_of(credit, seven.schools[1]), by=seven.heads[1])
 
     for invoice in (first, credit):
         actions.issue(invoice, by=seven.organiser)
@@ -246,6 +247,26 @@ def test_the_limit_is_for_all_that_12_months_bring_and_credits_make_no_room(seve
 
     with time_machine.travel(timezone.now() + timedelta(days=366)):
         assert actions.issue(second, by=seven.organiser).is_issued
+
+
+@pytest.mark.parametrize("own_part", [0, 1])
+def test_a_school_that_would_pass_on_a_credit_must_answer(seven, own_part):
+    """Its own share is nothing or less, however much it would pay."""
+    seven.cluster.memberships.update(accepted_at=timezone.now())
+    parts, payers = {seven.schools[0]: 1, seven.schools[1]: own_part}, {seven.schools[1]: (-5_000_000, 0)}
+    credit = seven.asked(parts=parts, payers=payers, net_pence=-5_000_000, vat_pence=0)
+    let_the_day_pass()
+
+    with pytest.raises(ValidationError, match="Wait for School 102 to agree"):
+        actions.issue(credit, by=seven.organiser)
+
+
+def test_an_open_invitation_and_the_question_of_another_school_change_nothing(seven, invoice):
+    factories.post(factories.person(), seven.schools[1], "sbm", accepted_at=None)
+    query(seven.asked(parts={seven.schools[2]: 1}).shares.get(), reason="Why?", by=seven.heads[2])
+    let_the_day_pass()
+
+    assert SharedInvoice.objects.ready_to_issue() == [invoice]
 
 
 def test_what_a_school_agreed_and_the_silence_of_another_use_up_none_of_its_limit(seven, invoice):
@@ -306,7 +327,7 @@ def test_a_school_with_a_question_is_not_taken_to_be_silent_once_its_share_has_r
     let_the_day_pass()
 
     share = share_of(invoice, seven.schools[1])
-    assert share.answer.reply == f"Your share is now {pounds(share.gross_pence)}."
+    assert share.answer.reply == f"Your share is now {pounds(share.net_pence)}."
     with pytest.raises(ValidationError, match=str(seven.schools[1])):
         actions.issue(SharedInvoice.objects.get(), by=seven.organiser)
     agree(share_of(invoice, seven.schools[1]), by=seven.heads[1])

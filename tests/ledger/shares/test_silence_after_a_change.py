@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.models import Membership, Post
+from clusters.models import HistoryLine, Membership, Post
 from clusters.permissions.table import Job
 from ledger import actions
 from ledger.models import SharedInvoice
@@ -15,6 +15,7 @@ from ledger.shares.actions import agree, ask_newcomers, query, remind_in_time
 from outbox.delivery import deliver
 from outbox.models import Email
 from tests import factories
+from tests.ledger.conftest import VAT
 from tests.ledger.pages import row_of, share_of
 from tests.pages import text
 
@@ -302,3 +303,47 @@ def test_whoever_asks_agrees_only_the_share_of_their_own_school(seven):
     invoice = ask(seven, {1: 100, 2: 100})
 
     assert [bool(share_of(invoice, school).answer) for school in seven.schools[1:3]] == [True, False]
+    assert HistoryLine.objects.filter(text="agreed School 102’s share of “IOSH Managing Safely”").exists()
+
+
+def test_a_change_by_someone_else_does_not_end_a_question(seven):
+    query(share_of(ask(seven, {1: 100}), seven.schools[1]), reason="What is it for?", by=seven.heads[1])
+    change(seven, {1: 110})
+
+    assert share_of(ask(seven, {1: 50}), seven.schools[1]).must_answer
+
+
+def test_a_change_adds_no_partner_where_nobody_has_joined(seven):
+    ask(seven, {1: 100})
+    seven.schools.append(factories.partner("East College"))
+
+    with pytest.raises(ValidationError, match="East College can’t agree costs here yet"):
+        change(seven, {1: 100, 7: 100})
+    assert change(seven, {1: 110, 7: 0}).net_pence == 110_00
+
+
+def test_a_school_is_asked_again_if_only_the_vat_that_it_reclaims_rises(seven):
+    invoice = seven.agreed(vat_pence=0)
+    invoice.vat_pence = VAT
+
+    actions.redraft(invoice, parts=seven.parts, payers=seven.payers, by=seven.organiser)
+
+    assert not share_of(invoice, seven.schools[1]).answer
+
+
+@pytest.mark.parametrize(("lowered", "is_kept"), [(0, False), (2, True)])
+def test_a_lower_fee_keeps_the_answers_of_others_unless_it_is_ones_own(seven, lowered, is_kept):
+    parts, net = exact(seven, {0: 100, 1: 100, 2: 100})
+    fee = seven.agreed(into_fund=seven.fund(), parts=parts, net_pence=net, vat_pence=0)
+    parts, fee.net_pence = exact(seven, {0: 100, 1: 100, 2: 100, lowered: 50})
+
+    actions.redraft(fee, parts=parts, payers={}, by=seven.organiser)
+
+    assert bool(share_of(fee, seven.schools[1]).answer) == is_kept
+
+
+def test_lowering_ones_own_share_of_a_suppliers_invoice_keeps_the_answers_of_others(seven):
+    factories.post(seven.organiser, seven.schools[2], Job.SBM)
+    agree(share_of(ask(seven, {1: 100, 2: 100}), seven.schools[1]), by=seven.heads[1])
+
+    assert share_of(change(seven, {1: 100, 2: 50}), seven.schools[1]).answer
