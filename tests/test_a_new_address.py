@@ -10,7 +10,7 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from accounts.actions import close_account, free_address, reopen_account
+from accounts.actions import close_account, free_address, person_at, reopen_account
 from clusters.grants import actions as grants
 from clusters.models import Grant
 from clusters.people import actions as people
@@ -122,6 +122,13 @@ def test_an_address_stays_taken_while_its_invitation_can_be_sent_again(cast, tim
 
     assert cast.member.email == OLD
     assert "Ask whoever sent it to withdraw it" in words(page)
+
+
+def test_an_address_stays_taken_while_something_is_granted_to_it(cast):
+    invited = person_at(NEW, "Jo Smith")
+    Grant.objects.create(group=cast.cluster, what="accounts", to_person=invited, granted_by=cast.organiser)
+
+    assert not free_address(NEW)
 
 
 def test_the_address_of_a_closed_account_stays_taken(cast):

@@ -393,6 +393,17 @@ def test_an_account_whose_user_name_is_the_old_address_is_disconnected_too(head)
     assert not SocialAccount.objects.exists()
 
 
+def test_whoever_also_has_an_app_keeps_their_password_with_a_new_address(client, head, provider):
+    provider(email=head.email, amr=["pwd", "mfa"], **VOUCHED_FOR)
+    press(client)
+    TOTP.activate(head, generate_totp_secret())
+
+    accounts.correct_address(head, "married@mossbank.example")
+
+    head.refresh_from_db()
+    assert (head.socialaccount_set.exists(), head.has_usable_password()) == (False, True)
+
+
 @pytest.mark.usefixtures("emails_go_out_at_once")
 def test_whoever_loses_their_password_with_their_address_reads_how_to_sign_in(client, head, provider):
     provider(email=head.email, amr=["pwd", "mfa"], **VOUCHED_FOR)

@@ -75,7 +75,7 @@ def test_a_withdrawn_document_is_kept_and_can_be_put_back(cast, constitution):
         actions.put_back(constitution, by=cast.organiser)
 
     assert Document.objects.public().get() == constitution
-    assert history(cast.cluster)[-2:] == [
+    assert history(cast.cluster)[1:] == [
         "withdrew the document “Constitution”",
         "put the document “Constitution” back",
     ]

@@ -77,6 +77,11 @@ def test_a_host_from_outside_the_group_is_refused(cast, draft):
         actions.schedule(draft(host_school=cast.far_away), by=cast.organiser)
 
 
+def test_a_meeting_is_not_moved_into_the_past(cast, meeting):
+    with pytest.raises(ValidationError, match="must start in the future"):
+        move(meeting, hours=-60 * 24, by=cast.organiser)
+
+
 def test_a_closed_group_has_no_more_meetings(cast, draft):
     cast.cluster.closed_at = timezone.now()
     cast.cluster.save()
@@ -168,6 +173,8 @@ def test_once_begun_or_cancelled_nothing_changes(cast, draft, meeting, now):
     actions.cancel(cancelled, reason="Snow", by=cast.organiser)
     with pytest.raises(ValidationError, match="This meeting was cancelled: Snow"):
         move(cancelled, by=cast.organiser)
+    with pytest.raises(ValidationError, match="This meeting was cancelled: Snow"):
+        actions.repeat_for([cast.partnership], Meeting.objects.get(pk=cancelled.pk), by=cast.officer)
 
     now.move_to(meeting.starts_at)
     with pytest.raises(ValidationError, match="This meeting has begun"):

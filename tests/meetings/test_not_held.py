@@ -34,6 +34,8 @@ def test_its_agenda_can_go_to_the_next_meeting(cast, begun, draft):
     actions.record_not_held(begun, reason="", moves_agenda=True, by=cast.organiser)
 
     assert [item.text for item in following.agenda.accepted()] == ["Transition", "Moderation"]
+    with pytest.raises(ValidationError, match="was cancelled"):
+        actions.record_not_held(begun, reason="Again", by=cast.officer)
 
 
 def test_a_meeting_ahead_is_cancelled_instead(cast, meeting):

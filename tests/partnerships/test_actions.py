@@ -11,6 +11,10 @@ from clusters.networks import actions as networks
 from clusters.permissions.table import Job
 from outbox.models import Email
 from partnerships import actions
+from partnerships.models import HelpRequest, Move
+from partnerships.moving_up import actions as moving_up
+from partnerships.support import actions as support
+from partnerships.tallies import actions as tallies
 from tests import factories
 
 
@@ -88,6 +92,17 @@ def test_a_closed_partnership_starts_nothing(cast, partnership):
     partnership.closed_at = timezone.now()
     partnership.save()
     party = Group(kind="working_party", authority=cast.ashworth, name="Reading network", managed_by=partnership)
+    move = Move(group=partnership, year=2026, school=cast.moss_bank, next_school=cast.brook_lane)
+    request = HelpRequest(group=partnership, school=cast.moss_bank, theme="Behaviour", text="Lunchtimes are loud.")
 
-    with pytest.raises(ValidationError, match="Learning partnership was closed"):
-        networks.start(party, [cast.moss_bank], by=cast.lead)
+    for attempt in (
+        lambda: networks.start(party, [cast.moss_bank], by=cast.lead),
+        lambda: moving_up.add(move, by=cast.member),
+        lambda: moving_up.tick(move, {}, sides=["school"], by=cast.member),
+        lambda: moving_up.remove(move, by=cast.member),
+        lambda: support.ask(request, [cast.brook_lane], by=cast.member),
+        lambda: tallies.choose(partnership, ["Suspensions"], by=cast.lead),
+        lambda: tallies.enter(partnership, cast.moss_bank, {}, year=2026, by=cast.member),
+    ):
+        with pytest.raises(ValidationError, match="Learning partnership was closed"):
+            attempt()

@@ -16,6 +16,7 @@ from resources.models import Booking, Resource
 from tests import factories
 from tests.training.changing import change, change_session, fresh, name, numbers
 from training import actions, tasks
+from training.attendance.actions import record_everyone
 from training.models import Course
 from training.places import actions as places
 from training.sessions import actions as session_actions
@@ -34,12 +35,15 @@ def test_a_course_is_commissioned_with_its_sessions_and_nobody_is_told(cast, dra
     assert not Email.objects.exists()
 
 
-def test_a_closed_group_commissions_nothing(cast, draft):
+def test_a_closed_group_commissions_and_opens_nothing(cast, draft):
+    earlier = actions.commission(draft(title="Earlier"), by=cast.organiser)
     cast.cluster.closed_at = datetime(2026, 9, 1, tzinfo=UTC)
     cast.cluster.save()
 
     with pytest.raises(ValidationError, match="North cluster was closed"):
         actions.commission(draft(), by=cast.organiser)
+    with pytest.raises(ValidationError, match="North cluster was closed"):
+        actions.open_for_places(earlier, by=cast.organiser)
 
 
 def test_opening_tells_the_leaders_of_every_school_what_the_course_is(cast, course, told, emails_to):
@@ -66,6 +70,10 @@ def test_a_course_is_opened_once_and_decided_between_now_and_its_first_session(c
         other = actions.commission(draft(decide_on=day), sessions=[on()], by=cast.organiser)
         with pytest.raises(ValidationError, match=refusal):
             actions.open_for_places(other, by=cast.organiser)
+    with pytest.raises(ValidationError, match="Open the course for places"):
+        actions.confirm(other, by=cast.organiser)
+    with pytest.raises(ValidationError, match="must not be after the first session"):
+        change(course, decide_on=date(2027, 1, 15), by=cast.organiser)
 
 
 def test_a_place_costs_more_the_fewer_are_taken_rounded_up_to_a_penny(cast, course, reserve):
@@ -127,6 +135,8 @@ def test_whoever_saves_after_someone_else_is_shown_that_first(cast, course, sess
         change(course, by=cast.officer, seen=seen, title="Safety")
     with pytest.raises(Overtaken):
         change_session(session, by=cast.officer, seen=session.version, room="Gym")
+    with pytest.raises(ValidationError, match="Someone confirmed this course"):
+        actions.cancel(course, reason="Too few", seen=seen, by=cast.officer)
 
     assert fresh(course).confirmed_at
 
@@ -210,6 +220,17 @@ def test_a_confirmed_course_can_no_longer_be_cancelled_once_a_session_has_begun(
         actions.cancel(course, reason="Too late", by=cast.organiser)
 
 
+def test_an_unconfirmed_course_can_be_cancelled_afterwards_unless_someone_came(cast, course, session, reserve, now):
+    reserve(cast.moss_bank)
+    now.move_to(session.ends_at)
+    assert actions.why_not_cancelled(course) == ""
+
+    course.places.update(typed_name="Jo Hill")
+    record_everyone(session, by=cast.organiser)
+
+    assert "can no longer be cancelled" in actions.why_not_cancelled(course)
+
+
 def test_nothing_can_be_done_with_a_cancelled_course(cast, course, session, on):
     actions.cancel(course, reason="Too few", by=cast.organiser)
 
@@ -225,7 +246,11 @@ def test_nothing_can_be_done_with_a_cancelled_course(cast, course, session, on):
 
 
 def test_cancelling_a_course_that_was_never_open_tells_nobody(cast, draft):
-    actions.cancel(actions.commission(draft(), by=cast.organiser), reason="A mistake", by=cast.organiser)
+    course = actions.commission(draft(), by=cast.organiser)
+    factories.membership(cast.partnership, cast.far_away)
+    actions.invite(course, [cast.partnership], by=cast.organiser)
+
+    actions.cancel(course, reason="A mistake", by=cast.organiser)
 
     assert not Email.objects.exists()
 
@@ -257,6 +282,8 @@ def test_whoever_runs_the_course_is_reminded_once_from_seven_on_the_decision_dat
         tasks.remind()
         assert len(reminders(cast.organiser)) == number
 
+    actions.remind_to_decide(course)  # a second worker
+    assert len(reminders(cast.organiser)) == 1
     text = reminders(cast.organiser)[0].text
     assert "1 of 3 places is taken. It needs 1 more to reach the minimum of 2." in text
     assert "Each place would cost £1,500.00." in text

@@ -256,8 +256,10 @@ def test_a_further_session_goes_to_the_waiting_list_first(cast, opened, on, now)
 
 def test_a_stranger_gets_no_ticket_once_an_event_is_private(cast, sign_in):
     event = publish(cast.cluster, by=cast.organiser, is_public="on", programme="")
-    ticket = tickets.ask(event, [], name="A Stranger", email="stranger@private.example")
+    addresses = "stranger@private.example", cast.outsider.email
+    asked = [tickets.ask(event, [], name="A Stranger", email=email) for email in addresses]
     submit(sign_in(cast.organiser), "training:change_event", event.pk, is_public="")
 
-    with pytest.raises(ValidationError, match="now only for"):
-        tickets.confirm(ticket)
+    for ticket in asked:
+        with pytest.raises(ValidationError, match="now only for"):
+            tickets.confirm(ticket)

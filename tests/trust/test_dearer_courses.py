@@ -17,12 +17,13 @@ __all__ = ["course", "draft", "now", "on", "opened", "reserve"]
 LAST_FREE_DAY, TOO_LATE = "2026-12-11T16:00Z", "2026-12-14T09:00Z"
 
 
-def test_added_vat_gives_time_to_cancel(cast, opened, on, now):
-    course = opened(on(), vat_pence=0)
+@pytest.mark.parametrize(("before", "after"), [((1000, 0), (1000, 200)), ((1000, 200), (1200, 0))])
+def test_a_higher_price_with_or_without_vat_gives_time_to_cancel(cast, opened, on, now, before, after):
+    course = opened(on(), net_pence=before[0] * 100, vat_pence=before[1] * 100)
     (place,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
     now.move_to(TOO_LATE)
 
-    change(course, by=cast.organiser, vat_pence=250_00)
+    change(course, by=cast.organiser, net_pence=after[0] * 100, vat_pence=after[1] * 100)
 
     assert not places.cancel(place, by=cast.sbm).still_pays
 
@@ -83,6 +84,18 @@ def test_two_schools_cant_keep_giving_each_other_more_days(cast, just_enough, no
 
     assert not places.cancel(place, by=cast.sbm).still_pays
     assert places.cancel(second, by=cast.organiser).still_pays
+
+
+def test_a_school_that_gets_back_what_it_cancelled_too_late_has_no_more_days(cast, course, reserve, now):
+    (late,), _ = reserve(cast.moss_bank), reserve(cast.brook_lane, 2)
+    now.move_to(TOO_LATE)
+    places.cancel(late, by=cast.sbm)
+    change(course, by=cast.organiser, maximum=2)
+    (waiting,) = reserve(cast.moss_bank)
+
+    change(course, by=cast.organiser, maximum=3)
+
+    assert places.cancel(waiting, by=cast.sbm).still_pays
 
 
 def test_a_lower_minimum_gives_time_to_cancel_while_others_can_still_leave(cast, just_enough, now):

@@ -89,6 +89,17 @@ def test_nobody_from_outside_the_group_takes_over(cast, organising, who):
         actions.hand_over(organising, getattr(cast, who), by=cast.organiser)
 
 
+def test_someone_in_the_group_who_works_at_none_of_its_schools_can_take_over(cast, organising):
+    clerk = factories.post(factories.person(), cast.cluster, Job.CLUSTER_SBM).user
+    head = cast.organiser.posts.get(job=Job.HEAD)
+
+    actions.leave(
+        head, ends_on=timezone.localdate() + timedelta(days=20), successors={organising: clerk}, by=cast.organiser
+    )
+
+    assert actions.accept(organising.successors.get(), by=clerk).accepted_at
+
+
 def test_someone_who_left_meanwhile_cannot_accept(cast, offered):
     cast.member.posts.filter(school=cast.moss_bank).update(ends_on=timezone.localdate())
 

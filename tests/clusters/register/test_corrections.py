@@ -44,6 +44,32 @@ def test_groups_follow_a_conversion_that_is_put_off(cast, convert, news_to):
         assert "on 1 September 2027, not on 1 January 2027" in news_to(person)[-1]
 
 
+def test_nobody_hears_of_a_new_day_while_the_academy_opens_as_planned(cast, convert, news_to):
+    convert("18-12-2026", "01-01-2027")
+
+    convert("31-12-2026", "01-01-2027", name=LATER)
+
+    assert "now takes the place" not in " ".join(news_to(cast.officer))
+
+
+def test_the_old_school_stays_for_longer_even_if_the_academy_was_in_its_groups_already(cast, convert):
+    academy = convert("31-12-2026", "01-01-2027")
+    academy.memberships.update(starts_on="2026-12-01")
+
+    convert("31-08-2027", "01-09-2027", name=LATER)
+
+    assert {each.ends_on for each in cast.moss_bank.memberships.all()} == {date(2027, 9, 1)}
+
+
+def test_a_school_that_splits_stays_in_its_groups_if_only_its_closing_is_put_off(cast, convert):
+    convert("31-12-2026", "01-01-2027")
+    Succession.objects.update(link_type="Successor - Split School")
+
+    convert("31-08-2027", "01-01-2027", name=LATER)
+
+    assert {each.ends_on for each in cast.moss_bank.memberships.all()} == {date(2027, 9, 1)}
+
+
 def test_a_school_that_was_put_in_again_by_hand_stops_no_import(cast, convert):
     academy = convert("31-12-2026", "01-01-2027")
     factories.membership(cast.cluster, cast.moss_bank, starts_on="2027-01-01")

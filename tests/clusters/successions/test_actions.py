@@ -102,16 +102,28 @@ def test_where_the_register_gives_no_day_someone_enters_it(cast):
     assert periods(successor) == BOTH_GROUPS
 
 
-def test_a_school_that_was_there_before_takes_over_when_the_other_closes(old, cast):
+@pytest.mark.parametrize("opened_on", [date(1990, 9, 1), None])
+def test_a_school_that_was_there_before_takes_over_when_the_other_closes(old, cast, opened_on):
     """Not on the day it opened itself: the old school's years in the group stay on record."""
     left = factories.cluster("Left long ago")
     factories.membership(left, old, starts_on="2012-09-01", ends_on="2015-09-01")
-    neighbour = factories.school("Neighbour", opened_on=date(1990, 9, 1))
+    neighbour = factories.school("Neighbour", opened_on=opened_on)
 
     actions.confirm(follows(neighbour, old), by=cast.officer)
 
     assert periods(neighbour) == BOTH_GROUPS
     assert {period[1:] for period in periods(old) if "North" in period[0]} == {(date(2024, 9, 1), AUTUMN)}
+
+
+def test_without_a_closing_date_only_a_new_school_gives_the_day(cast):
+    new, older = factories.school(opened_on=AUTUMN), factories.school(opened_on=date(1990, 9, 1))
+
+    days = [
+        actions.plan(follows(each, old), by=cast.officer).successors
+        for each, old in ((new, cast.moss_bank), (older, cast.ferndale))
+    ]
+
+    assert days == [{new: AUTUMN}, {older: None}]
 
 
 def test_an_end_that_was_planned_goes_with_the_membership(old, academy, cast):

@@ -11,7 +11,7 @@ from django.utils import timezone
 from accounts.actions import close_account
 from clusters import actions as groups
 from clusters.joining import actions as joining
-from clusters.models import Post
+from clusters.models import HistoryLine, Post
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from home.leaving import actions
@@ -34,6 +34,25 @@ def test_an_earlier_last_day_keeps_the_offer_to_the_successor(cast, sign_in):
     submit(client, "end_post", head.pk, **day_in("last_on", in_days(50)))
     assert Post.objects.get(pk=head.pk).last_day == in_days(50)
     assert office.successors.offered().filter(user=cast.member).exists()
+
+
+def test_saving_the_same_last_day_again_adds_nothing_to_the_history(cast, sign_in):
+    _, head, _, _ = leaving(cast, sign_in)
+    lines = HistoryLine.objects.count()
+
+    people.leave(head, ends_on=in_days(61), successors={}, by=cast.organiser)
+
+    assert HistoryLine.objects.count() == lines
+
+
+@pytest.mark.parametrize(("days", "stands"), [(28, False), (29, True)])
+def test_an_invitation_stands_if_it_expires_before_its_sender_leaves(cast, days, stands):
+    post = factories.post(cast.officer, cast.cluster, Job.CLERK)
+    offer = people.offer(cast.cluster, job=Job.CHAIR, email="new@example.org", name="New Chair", by=cast.officer)
+
+    people.end(post, ends_on=in_days(days), by=cast.officer)
+
+    assert Post.objects.offered().filter(pk=offer.pk).exists() == stands
 
 
 def test_the_page_says_who_was_asked_and_who_has_agreed(cast, sign_in):

@@ -96,3 +96,12 @@ def test_a_role_that_had_not_begun_is_not_said_to_have_ended(cast, job, sign_in,
     assert news_to(cast.organiser) == [
         "North cluster: Second officer won’t be clerk, because their role at the council has ended"
     ]
+
+
+def test_withdrawing_an_invitation_to_the_council_ends_no_role_in_its_groups(cast, sign_in):
+    invited = factories.post(factories.person(), cast.ashworth, accepted_at=None, offered_at=timezone.now())
+    office, client = factories.post(invited.user, cast.governors), sign_in(cast.officer)
+
+    press(client, client.get(reverse("end_post", args=[invited.pk])))
+
+    assert list(invited.user.posts.not_ended()) == [office]

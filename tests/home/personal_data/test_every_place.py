@@ -204,6 +204,17 @@ def test_a_name_that_someone_chose_does_not_rewrite_what_others_did_about_their_
     assert HistoryLine.objects.get(pk=line.pk).text == line.text
 
 
+@pytest.mark.parametrize("name", ["Head Teacher", "the Library", "Reading first"])
+def test_someone_who_signed_up_under_ordinary_words_does_not_take_them_out_of_decisions(cast, name):
+    made = factories.decision(cast.cluster, cast.organiser, text=f"We agreed: {name}.")
+    User.objects.filter(name__startswith="Head teacher").update(name="Ann Lee")  # so that nobody else has the name
+
+    erase(left(cast, name))
+
+    made.refresh_from_db()
+    assert name in made.text
+
+
 def test_the_typed_name_goes_from_an_invitation_that_they_withdrew_themselves(cast, sign_in):
     head, client = cast.member, sign_in(cast.member)
     post = people.offer(cast.moss_bank, job=Job.GOVERNOR, email=head.email, name="Mrs Quibble", by=cast.officer)

@@ -5,6 +5,7 @@ from datetime import timedelta
 
 import pytest
 import time_machine
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from home.rooms import actions
@@ -83,6 +84,8 @@ def test_cancelling_the_meeting_frees_the_room_without_saying_why(cast, sign_in,
     send(client, reverse("cancel_meeting", args=[meeting.pk]), reason="The chair is ill")
 
     assert (Booking.objects.get().state, Booking.objects.get().reason) == ("cancelled", "The meeting is cancelled")
+    with pytest.raises(ValidationError, match="was cancelled"):
+        actions.hold(meeting, Resource.objects.get(), by=cast.organiser)
 
 
 def test_a_room_at_another_school_moves_the_meeting_there(cast, sign_in, meeting):

@@ -4,6 +4,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
+from clusters.models import HistoryLine
 from common.editing import Overtaken
 from meetings import actions as meetings
 from meetings.actions import repeat_for, schedule
@@ -76,7 +77,7 @@ def test_an_item_moves_to_the_next_meeting_with_what_hangs_on_it(cast, draft, me
     actions.give_views(meeting, cast.moss_bank, {item.pk: "Not on a Monday"}, by=cast.member)
 
     assert actions.put_off(item, by=cast.organiser) == next_meeting
-    actions.put_off(item, by=cast.organiser)
+    assert actions.put_off(item, by=cast.organiser) is None
 
     assert (lines(meeting), lines(next_meeting)) == (["Moderation"], ["Welcome", "Transition"])
     moved = next_meeting.agenda.get(text="Transition")
@@ -84,7 +85,10 @@ def test_an_item_moves_to_the_next_meeting_with_what_hangs_on_it(cast, draft, me
 
 
 def test_while_no_next_meeting_is_booked_it_waits_for_one(cast, draft, meeting):
-    actions.put_off(suggest(meeting, "Buses", by=cast.member), by=cast.organiser)
+    item = suggest(meeting, "Buses", by=cast.member)
+    for _ in range(2):
+        actions.put_off(item, by=cast.organiser)
+    assert HistoryLine.objects.filter(text__startswith="moved “Buses”").count() == 1
     assert lines(meeting) == ["Transition", "Moderation"]
 
     next_meeting = meetings.schedule(following(draft, meeting), agenda=["Welcome"], by=cast.organiser)

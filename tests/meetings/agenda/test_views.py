@@ -184,7 +184,7 @@ def test_reading_and_removing_a_paper_leave_the_others_alone(cast, meeting):
     paper, other = factories.paper(item), factories.paper(item, "menu.txt", b"Soup")
 
     actions.read_paper(paper)
-    actions.remove_paper(paper, by=cast.organiser)
+    actions.remove_paper(paper, by=cast.member)
 
     assert item.papers.values_list("pk", "text").get() == (other.pk, "")
 

@@ -110,6 +110,8 @@ def test_once_moved_begun_or_cancelled_it_is_refused(cast, draft, meeting, now):
     now.move_to(meeting.starts_at)
     with pytest.raises(ValidationError, match="has begun"):
         answer(meeting, cast.moss_bank, choice=COMING, by=cast.member)
+    with pytest.raises(ValidationError, match="has begun"):
+        undo(meeting, cast.moss_bank, by=cast.member)
 
 
 @pytest.mark.django_db(transaction=True)

@@ -4,6 +4,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
+from clusters.models import HistoryLine
 from meetings.decisions.actions import change, record, remove
 from meetings.models import Decision, Minutes
 
@@ -23,6 +24,7 @@ def test_it_is_added_and_removed_only_while_the_minutes_are_a_draft(cast, begun)
 
     change(kept, text="We share a therapist.", by=cast.organiser)
     remove(dropped, by=cast.organiser)
+    assert not HistoryLine.objects.filter(text__contains="therapist")  # members can't read a draft
     begun.minutes.sent_at = timezone.now()
     begun.minutes.save()
 

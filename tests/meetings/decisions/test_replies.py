@@ -104,11 +104,13 @@ def test_a_school_objects_from_the_email_without_signing_in(cast, client, decisi
 
     without_reason = text(send(client, link, choice="object"))
     thanked = text(send(client, link, choice="object", reason="We have our own"))
+    actions.reply(decision, cast.moss_bank, choice="object", reason="We have our own", by=cast.sbm)
 
     assert "Say why you object" in without_reason
     assert "Thank you. Your reply is saved." in thanked
     assert str(decision.replies.get()) == "Moss Bank objects"
     assert News.objects.get(reader=cast.organiser).line == "Moss Bank objects: We have our own"
+    assert decision.replies.get().given_by == cast.member
 
 
 def test_the_reply_of_one_school_is_not_taken_for_that_of_another(cast, client, decision, link):

@@ -18,7 +18,7 @@ def test_an_action_is_recorded_once_however_often_it_is_pressed(cast, begun):
     assert Followup.objects.get().accepted_at is None
 
 
-def test_whoever_takes_it_on_has_accepted_it(cast, begun):
+def test_whoever_takes_it_on_has_accepted_it(cast, begun, news_to):
     followup = record(begun, text="Ask for three quotes", owner=cast.organiser, due_on=BY, by=cast.organiser)
     assert followup.accepted_at
 
@@ -26,6 +26,8 @@ def test_whoever_takes_it_on_has_accepted_it(cast, begun):
 
     followup.refresh_from_db()
     assert (followup.text, followup.owner, followup.accepted_at) == ("Ask for two quotes", cast.member, None)
+    assert news_to(cast.member) == []
+    assert change(followup, text="Ask for two quotes", by=cast.organiser).owner is None
     remove(followup, by=cast.organiser)
     assert not Followup.objects.exists()
 

@@ -8,6 +8,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
+from clusters.models import HistoryLine
 from meetings.followups import actions
 from meetings.models import Minutes
 from outbox.actions import choose_summary
@@ -94,12 +95,15 @@ def test_the_minutes_go_on_naming_who_took_it_on(cast, followup):
 
 
 def test_it_can_be_corrected_after_the_minutes_have_gone_out(cast, followup, news_to):
-    with pytest.raises(ValidationError, match="needs a person and a day"):
-        actions.change(followup, text=QUOTES, owner=cast.member, by=cast.organiser)
+    for half in {"owner": cast.member}, {"due_on": followup.due_on}:
+        with pytest.raises(ValidationError, match="needs a person and a day"):
+            actions.change(followup, text=QUOTES, **half, by=cast.organiser)
 
-    actions.change(followup, text=QUOTES, owner=cast.member, due_on=date(2027, 2, 4), by=cast.organiser)
+    for _ in range(2):
+        actions.change(followup, text=QUOTES, owner=cast.member, due_on=date(2027, 2, 4), by=cast.organiser)
 
     assert news_to(cast.member)[-1].endswith(f"corrected the minutes: {QUOTES}: {cast.member}, by Thursday 4 February")
+    assert HistoryLine.objects.filter(text__startswith="corrected an action").count() == 1
 
 
 def test_a_correction_leaves_it_with_whoever_accepted_it_unless_it_names_someone_else(cast, followup, news_to):
@@ -117,9 +121,11 @@ def test_a_correction_leaves_it_with_whoever_accepted_it_unless_it_names_someone
 
 
 def test_the_owner_is_told_when_an_organiser_passes_their_action_on(cast, followup, news_to):
-    actions.pass_on(followup, owner=cast.third, by=cast.organiser)
+    for _ in range(2):
+        actions.pass_on(followup, owner=cast.third, by=cast.organiser)
 
     assert news_to(cast.member) == [f"{QUOTES}: {cast.organiser} passed this action on to {cast.third}"]
+    assert news_to(cast.third) == [f"{QUOTES}: {cast.organiser} asks you: {QUOTES}"]
 
 
 def test_an_organiser_drops_an_action_and_undoes_that(cast, followup, sign_in, news_to):
@@ -203,6 +209,8 @@ def test_the_owner_is_told_when_an_organiser_says_that_it_is_done(cast, followup
 @pytest.mark.parametrize("close", [actions.finish, partial(actions.drop, reason="Not mine")])
 def test_what_the_wrong_person_closed_is_open_for_the_right_one(cast, followup, close):
     close(followup, by=cast.member)
+    with pytest.raises(ValidationError, match="already been completed or dropped"):
+        actions.pass_on(followup, owner=cast.third, by=cast.member)
     said = {"text": "Ask for two quotes", "due_on": followup.due_on, "by": cast.organiser}
 
     assert not actions.change(followup, owner=cast.member, **said).is_open

@@ -8,7 +8,7 @@ from django.db import IntegrityError, transaction
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.models import HistoryLine
+from clusters.models import Group, HistoryLine
 from documents import actions as documents
 from meetings import actions as meetings
 from meetings.attendance.actions import record
@@ -84,9 +84,11 @@ def test_everyone_gets_one_email_and_reads_them_from_then_on(cast, sign_in, begu
 
 def test_a_correction_is_accepted_or_gets_an_answer(cast, minutes, news_to):
     right, wrong = [suggest_correction(minutes, said, by=cast.member) for said in ("It was Tim.", "It was Wednesday.")]
+    assert suggest_correction(minutes, "It was Tim.", by=cast.member) == right
     assert len(news_to(cast.organiser)) == 2
 
-    accept_correction(right, by=cast.organiser)
+    for _ in range(2):
+        accept_correction(right, by=cast.organiser)
     with pytest.raises(ValidationError, match="Say why the minutes are right"):
         decline_correction(wrong, reply="", by=cast.organiser)
     decline_correction(wrong, reply="It was Thursday.", by=cast.organiser)
@@ -94,6 +96,8 @@ def test_a_correction_is_accepted_or_gets_an_answer(cast, minutes, news_to):
     assert news_to(cast.member)[-1].endswith("left the minutes as they are: It was Thursday.")
     with pytest.raises(ValidationError, match="Someone else has answered"):
         decline_correction(right, reply="No", by=cast.organiser)
+    with pytest.raises(ValidationError, match="Someone else has answered"):
+        accept_correction(wrong, by=cast.organiser)
 
 
 def test_they_are_agreed_at_the_next_meeting_once_corrections_are_answered(cast, sign_in, minutes, next_meeting):
@@ -122,8 +126,18 @@ def test_only_a_later_meeting_offers_to_agree_them(cast, sign_in, minutes, reque
     assert "Agree them" in text(client.get(minutes.get_absolute_url()))
 
 
+def test_a_draft_is_neither_corrected_nor_agreed(cast, begun):
+    write(begun, {begun.agenda.first().pk: ("", "Tom spoke.")}, by=cast.organiser)
+
+    with pytest.raises(ValidationError, match="still being written"):
+        suggest_correction(Minutes.objects.get(), "It was Tim.", by=cast.member)
+    with pytest.raises(ValidationError, match="Send the minutes out before"):
+        agree(Minutes.objects.get(), at=begun, by=cast.organiser)
+
+
 def test_agreed_minutes_stay_as_they_are_but_for_dated_corrections(cast, sign_in, minutes, next_meeting):
-    agree(minutes, at=next_meeting, by=cast.organiser)
+    for _ in range(2):
+        agree(minutes, at=next_meeting, by=cast.organiser)
     meeting, item = minutes.meeting, minutes.meeting.agenda.first()
 
     with pytest.raises(ValidationError, match="These minutes have been agreed"):
@@ -322,3 +336,12 @@ def test_the_schools_that_count_as_away_are_named_before_the_minutes_go_out(cast
     page = words(sign_in(cast.organiser).get(reverse("meetings:send_minutes", args=[begun.pk])))
 
     assert "can object to the decisions: Moss Bank You can" in page
+
+
+def test_a_closed_group_holds_no_item_over_and_shares_no_minutes(cast, begun):
+    Group.objects.update(closed_at=timezone.now())
+
+    with pytest.raises(ValidationError, match="North cluster was closed"):
+        send(begun, held_over=[begun.agenda.last()], by=cast.organiser)
+    with pytest.raises(ValidationError, match="North cluster was closed"):
+        share_with_governors(begun, PDF, by=cast.organiser)

@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from accounts.models import User
+from clusters.models import HistoryLine
 from common.editing import Overtaken
 from common.todo import AT_MOST
 from meetings import home
@@ -164,9 +165,11 @@ def test_whoever_is_replaced_is_told_unless_their_school_has_left(cast, meeting,
     name_note_taker(meeting, cast.member, by=cast.organiser)
     cast.moss_bank.memberships.update(ends_on=left_on)
 
-    name_note_taker(meeting, None, by=cast.organiser)
+    for _ in range(2):
+        name_note_taker(meeting, None, by=cast.organiser)
 
     assert len(news_to(cast.member)) == lines
+    assert HistoryLine.objects.filter(text__startswith="asked nobody else").count() == 1
 
 
 def test_a_move_replaces_the_request_only_if_it_had_not_gone_out(cast, meeting):

@@ -13,7 +13,7 @@ from pypdf import PdfReader
 from home.search.results import Search
 from meetings.decisions import actions as decisions
 from meetings.followups import actions as followups
-from meetings.minutes.actions import accept_correction, add_item, send, suggest_correction, write
+from meetings.minutes.actions import accept_correction, add_item, remove_item, send, suggest_correction, write
 from meetings.models import Meeting, Note
 from tests.pages import hidden, press, queries, text, words
 from tests.together import at_once
@@ -314,6 +314,7 @@ def test_two_who_change_one_decision_are_asked_what_to_keep(cast, sign_in, begun
 def test_an_item_that_was_added_by_mistake_is_removed_once_it_is_empty(cast, sign_in, begun, page):
     client, planned = sign_in(cast.organiser), list(begun.agenda.accepted())
     wrong, right = (add_item(begun, text, by=cast.organiser) for text in ("Busses", "Buses"))
+    assert add_item(begun, "Buses", by=cast.organiser) == right
     other_window = client.get(page)
 
     refused = press(client, client.get(page), do=f"drop-{wrong.pk}", **{f"note-{wrong.pk}": "Too few."})
@@ -325,6 +326,17 @@ def test_an_item_that_was_added_by_mistake_is_removed_once_it_is_empty(cast, sig
     assert begun.agenda.accepted().last().position == len(planned) + 1
     late = press(client, other_window, do="save", **{f"note-{wrong.pk}": "And late."})
     assert "Put “And late.” under another" in text(late)
+
+
+def test_an_added_item_stays_with_its_action_and_once_the_minutes_have_gone_out(cast, begun):
+    item, empty = (add_item(begun, text, by=cast.organiser) for text in ("Buses", "Snow"))
+    followups.record(begun, text="Ask", owner=cast.member, due_on=date(2027, 2, 1), item=item, by=cast.organiser)
+
+    with pytest.raises(ValidationError, match="First remove"):
+        remove_item(begun, item.pk, by=cast.organiser)
+    send(begun, by=cast.organiser)
+    with pytest.raises(ValidationError, match="have gone out"):
+        remove_item(begun, empty.pk, by=cast.organiser)
 
 
 def test_the_minutes_say_who_sent_apologies_and_who_objected(cast, sign_in, begun):

@@ -87,7 +87,7 @@ def test_the_result_ranks_by_points_then_first_choices(answered):
     ]
 
 
-def test_closing_tells_the_schools_the_result_once(cast, answered, answer, news_to):
+def test_closing_tells_the_schools_the_result_once(cast, answered, answer, news_to, history):
     answer(cast.college, "Managing safely", by=cast.principal)
     for _ in range(2):
         actions.close(answered, by=cast.lead)
@@ -95,6 +95,7 @@ def test_closing_tells_the_schools_the_result_once(cast, answered, answer, news_
     for person in (cast.member, cast.organiser, cast.sbm):
         (line,) = news_to(person)
         assert "What is needed most: 1. Managing safely; 2. Attendance" in line
+    assert sum(line.startswith("closed the audit") for line in history()) == 1
 
 
 @pytest.mark.parametrize(("closes_in", "reminded"), [(7, 1), (8, 0)])
@@ -104,6 +105,8 @@ def test_schools_that_have_not_answered_are_reminded_once_a_week_before(cast, au
 
     for _ in range(2):
         remind_and_close_audits()
+    if reminded:
+        actions.remind(audit)  # a second worker
 
     reminders = Email.objects.filter(subject__startswith="Reminder")
     assert [email.recipient for email in reminders] == [cast.organiser] * reminded
@@ -173,10 +176,14 @@ def test_a_closed_group_opens_and_closes_no_audit_and_nobody_there_is_written_to
     partnership.save()
     Email.objects.all().delete()
 
-    with pytest.raises(ValidationError, match="Learning partnership was closed"):
-        open_audit(year=2028)
-    with pytest.raises(ValidationError, match="Learning partnership was closed"):
-        actions.close(audit, by=cast.lead)
+    for attempt in (
+        lambda: open_audit(year=2028),
+        lambda: actions.close(audit, by=cast.lead),
+        lambda: actions.change_last_day(audit, closes_on=audit.closes_on + timedelta(days=7), by=cast.lead),
+        lambda: actions.withdraw(audit, by=cast.lead),
+    ):
+        with pytest.raises(ValidationError, match="Learning partnership was closed"):
+            attempt()
     for days in (3, -1):
         NeedsAudit.objects.update(closes_on=timezone.localdate() + timedelta(days=days))
         remind_and_close_audits()

@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 import time_machine
 from django.contrib.auth import get_user
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
@@ -123,9 +124,11 @@ def test_the_pages_take_few_queries(cast, sign_in, lead, page, open_audit, run_o
     assert queries(lead, page("audit", run_out(audit))) == 8
 
 
-def test_an_audit_that_nobody_has_answered_is_withdrawn(lead, page, audit):
+def test_an_audit_that_nobody_has_answered_is_withdrawn(cast, lead, page, audit, history):
     assert "has been withdrawn" in text(send(lead, page("close_audit", audit)))
     assert not NeedsAudit.objects.exists()
+    actions.withdraw(audit, by=cast.lead)
+    assert sum(line.startswith("withdrew the audit") for line in history()) == 1
 
 
 def test_an_audit_is_not_withdrawn_once_a_school_has_answered(cast, lead, page, audit):
@@ -133,6 +136,8 @@ def test_an_audit_is_not_withdrawn_once_a_school_has_answered(cast, lead, page, 
     actions.answer(audit, cast.moss_bank, themes=audit.themes.all()[:1], by=cast.member)
 
     assert "A school has answered since" in text(press(lead, opened))
+    with pytest.raises(ValidationError, match="A school has just answered"):
+        actions.withdraw(audit, by=cast.lead)
     assert NeedsAudit.objects.get().is_open
 
 

@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from clusters import actions as groups
-from clusters.models import School, SchoolInvitation
+from clusters.models import HistoryLine, School, SchoolInvitation
 from clusters.successions import actions as successions
 from common.editing import Overtaken
 from common.todo import ToDo
@@ -176,6 +176,13 @@ def test_next_years_fee_leaves_out_a_school_that_will_have_left(cast, partnershi
     partnership.memberships.filter(school=cast.brook_lane).update(ends_on=date(2027, 4, 1))
     fee = actions.collect(partnership, year=2027, seen_pence=25500, by=cast.lead)
     assert [s.school for s in fee.invoice.shares.all()] == [cast.moss_bank]
+
+
+def test_stopping_a_fee_twice_is_recorded_once(cast, partnership, scheme):
+    for _ in range(2):
+        actions.stop_charging(partnership, by=cast.lead)
+
+    assert HistoryLine.objects.filter(text="stopped charging a yearly fee").count() == 1
 
 
 def test_a_fee_stays_when_another_partnership_stops_charging(cast, scheme):

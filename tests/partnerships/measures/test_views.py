@@ -80,6 +80,8 @@ def test_two_leads_at_once_are_shown_what_the_other_entered(cast, lead, page, pr
     assert line.figures.get(year=2023).value == Decimal("0.5")
     with pytest.raises(Overtaken):
         actions.enter(progress_8, {}, seen=1, by=cast.lead)
+    with pytest.raises(Overtaken):
+        actions.change(progress_8, ours="Ours", others=[], seen=1, by=cast.lead)
 
 
 def test_figures_of_another_measure_are_not_touched(cast, choose, progress_8):

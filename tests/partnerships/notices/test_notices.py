@@ -92,7 +92,10 @@ def test_a_notice_is_for_the_people_of_its_groups_alone(cast, sign_in, post):
 def test_news_lists_what_holds_today(cast, sign_in, post):
     post("Holds")
     post("Over", ends_on=timezone.localdate())
-    actions.withdraw(post("Taken down"), by=cast.officer)
+    notice = post("Taken down", [cast.cluster])
+    for _ in range(2):
+        actions.withdraw(notice, by=cast.officer)
+    assert HistoryLine.objects.filter(group=cast.cluster, text__startswith="withdrew").count() == 1
 
     shown = text(sign_in(cast.member).get(reverse("partnerships:notices")))
 

@@ -1,6 +1,7 @@
 """Pictures in stories: who may be shown, who sees them, and that they go when someone says so."""
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.core.files.storage import default_storage
 from django.core.files.uploadedfile import SimpleUploadedFile
 
@@ -84,7 +85,9 @@ def test_another_story_neither_shows_it_nor_takes_it_along_when_withdrawn(cast, 
     assert Story.objects.not_withdrawn().get() == StoryPicture.objects.get().story == story
 
 
-def test_nobody_adds_one_to_the_story_of_another_school(lead, page, story):
+def test_nobody_adds_one_to_the_story_of_another_school(cast, lead, page, story):
     shown = text(lead.get(page("add_picture", story)))
 
     assert "Moss Bank Primary School knows who may be shown" in shown
+    with pytest.raises(ValidationError, match="knows who may be shown"):
+        actions.add_picture(story, None, shows="A yellow minibus", by=cast.lead)

@@ -66,15 +66,19 @@ def test_only_its_author_and_the_lead_change_a_story(cast, sign_in, lead, page, 
     assert sign_in(cast.organiser).get(page("change_story", story)).status_code == 403
 
 
-def test_a_withdrawn_story_is_for_its_author_and_the_lead(cast, sign_in, member, page, story, told):
+def test_a_withdrawn_story_is_for_its_author_and_the_lead(cast, sign_in, member, page, story, told, history):
     send(member, page("withdraw_story", story))
+    actions.withdraw(story, by=cast.lead)
 
+    assert sum(line.startswith("withdrew") for line in history()) == 1
     people = (cast.member, cast.lead, cast.organiser, cast.officer)
     assert [sign_in(person).get(page("story", story)).status_code for person in people] == [200, 200, 404, 404]
     assert "Reading at lunchtime" not in text(member.get(page("stories")))
     assert told() == {}
     with pytest.raises(ValidationError, match="withdrawn"):
         actions.change(story, seen=story.version, by=cast.member)
+    with pytest.raises(ValidationError, match="withdrawn"):
+        actions.try_too(Story.objects.get(), cast.brook_lane, has_tried=True, by=cast.organiser)
     story.pk = None
     assert actions.share(story, by=cast.member).pk  # the title is free again
 

@@ -4,10 +4,12 @@ from functools import partial
 
 import pytest
 import time_machine
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
 from accounts.models import User
+from clusters.models import HistoryLine
 from clusters.permissions.table import Job
 from outbox.models import Email, News
 from partnerships.home import waiting_for
@@ -210,6 +212,20 @@ def test_the_story_belongs_to_the_school_that_asked_and_does_not_say_what_for(ca
     assert "behaviour" not in shown.lower()
 
 
+def test_a_shared_story_is_not_rewritten_by_one_of_the_two(cast, offer, writing):
+    write = partial(actions.write, offer, title="Joint planning", changed="We plan together.", figure="")
+    write(school=cast.moss_bank, by=cast.member)
+    write(school=cast.brook_lane, by=cast.organiser)
+
+    for attempt in (
+        lambda: write(changed="Other words", school=cast.moss_bank, by=cast.member),
+        lambda: actions.keep_private(offer, school=cast.moss_bank, by=cast.member),
+        lambda: stories.change(Story.objects.get(), seen=1, by=cast.member),
+    ):
+        with pytest.raises(ValidationError, match=r"already been shared|Two schools agreed"):
+            attempt()
+
+
 def test_nobody_agrees_to_or_replaces_words_that_they_have_not_read(cast, writing, sign_in):
     asker, helper = sign_in(cast.member), sign_in(cast.organiser)
     send(asker, writing, title="Joint planning", changed="A first draft")
@@ -264,8 +280,9 @@ def test_a_school_that_has_left_shares_nothing_with_the_group(cast, writing, sig
 
 
 def test_a_school_that_offers_after_all_is_not_said_to_have_declined(cast, offer, news_to):
-    actions.decline(offer, by=cast.organiser)
-    assert news_to(cast.member)
+    for _ in range(2):
+        actions.decline(offer, by=cast.organiser)
+    assert len(news_to(cast.member)) == 1
 
     actions.offer(offer, text="We can after all.", by=cast.organiser)
 
@@ -278,6 +295,19 @@ def test_an_offer_can_be_taken_back_while_it_can_be_accepted(cast, offer, sign_i
         assert HelpOffer.objects.get().is_to_accept
         send(sign_in(cast.organiser), at("help_offer", offer), instead="1")
         assert not HelpOffer.objects.get().is_to_accept
+
+
+def test_an_offer_is_accepted_once_and_only_as_it_was_read(cast, offer):
+    first, second = (actions.offer(offer, text=text, by=cast.organiser) for text in ("For free.", "For £300."))
+    with pytest.raises(ValidationError, match="has just changed its offer"):
+        actions.accept(first, by=cast.member)
+
+    for _ in range(2):
+        actions.accept(second, by=cast.member)
+
+    assert HistoryLine.objects.filter(text__startswith="agreed that two schools").count() == 1
+    with pytest.raises(ValidationError, match="already been accepted"):
+        actions.decline(offer, by=cast.organiser)
 
 
 @pytest.mark.parametrize("typed", ["", "Sorry, try us in May"])
@@ -346,6 +376,8 @@ def test_the_head_of_two_schools_is_asked_in_one_email(cast, ferndale, emails_to
     assert "Brook Lane" not in one.subject + one.text
     actions.close(request, by=cast.member)
     assert not Email.objects.due().exists()
+    with pytest.raises(ValidationError, match="no longer needs help"):
+        actions.offer(second, text="Ring us.", by=ferndale)
 
 
 @pytest.mark.parametrize(("answer", "said"), [(actions.decline, {}), (actions.offer, {"text": "Come and see."})])
@@ -358,6 +390,14 @@ def test_the_head_of_two_schools_is_not_asked_once_both_have_answered(cast, fern
         answer(each, **said, by=cast.organiser)
 
     assert not Email.objects.to(cast.organiser).due().exists()
+
+
+def test_only_a_school_of_the_group_with_a_head_teacher_is_asked(cast):
+    request = HelpRequest(group=cast.cluster, school=cast.moss_bank, theme="Behaviour", text="Lunchtimes are loud.")
+
+    for school, refusal in (cast.far_away, "isn’t in North cluster"), (cast.ferndale, "has no head teacher"):
+        with pytest.raises(ValidationError, match=refusal):
+            actions.ask(request, [school], by=cast.member)
 
 
 def test_help_that_is_not_offered_cannot_be_accepted(cast, offer, sign_in):
@@ -477,7 +517,10 @@ def test_a_school_finds_its_reply_for_as_long_as_it_can_change_it(cast, offer, s
 def test_whoever_stopped_asking_reads_why_they_cannot_accept(cast, offer, sign_in):
     actions.offer(offer, text="Come", by=cast.organiser)
     actions.close(offer.request, by=cast.member)
+    closed_at = HelpRequest.objects.get().closed_at
+    actions.close(offer.request, by=cast.member)
 
+    assert HelpRequest.objects.get().closed_at == closed_at
     assert "You’ve stopped asking for help with this." in words(sign_in(cast.member).get(at("accept_help", offer)))
 
 

@@ -155,6 +155,7 @@ def test_a_school_that_splits_off_isnt_told_that_its_numbers_are_entered_already
     [
         ("Attendance <90%", "Attendance >90%", False),
         ("CiN", "CiC", False),
+        ("Exclusions", "Examinations", False),
         ("Afterschool club places", "After-school club places", True),
         ("Number of EHCPs", "Number of EHCAs", False),
         ("Number of EHCP", "Number of EHCPs", True),

@@ -46,6 +46,7 @@ def test_a_correction_takes_the_qualification_back(cast, held, record):
     record(held[0], ATTENDED)
 
     record(held[0], ABSENT)
+    record_attendance(held[0].session, {held[0]: (ABSENT, "")}, by=cast.officer)  # changes nothing
 
     assert not Qualification.objects.exists()
     assert (fresh(held[0]).attendance, fresh(held[0]).marked_by) == (ABSENT, cast.organiser)

@@ -15,7 +15,7 @@ from ledger.shares.table import key_of
 from outbox.models import label_of
 from tests import factories
 from tests.pages import confirm, press, send, text, today_in
-from tests.training.changing import name
+from tests.training.changing import change, change_session, name
 from training import actions
 from training import actions as courses
 from training.attendance.actions import record_attendance
@@ -173,6 +173,64 @@ def test_a_place_cancelled_too_late_leaves_the_shares_right(cast, reserve, share
     places.cancel(late, by=cast.sbm)
 
     assert not [line for line in news_to(cast.organiser) if "after the cost was shared" in line]
+
+
+@pytest.mark.parametrize(("net_pence", "is_dearer"), [(125_000, True), (0, False)])
+def test_too_few_people_make_a_place_dearer_unless_the_course_is_free(
+    cast, opened, on, emails_to, net_pence, is_dearer
+):
+    course = opened(on(), net_pence=net_pence, vat_pence=0)
+    places.reserve(course, cast.moss_bank, number=1, by=cast.sbm)
+
+    actions.confirm(course, by=cast.organiser)
+
+    assert ("each place costs more than planned" in emails_to(cast.sbm)[-1].text) == is_dearer
+
+
+def test_a_higher_price_gives_no_time_to_cancel_once_recharges_are_issued_without_asking(
+    cast, course, reserve, share, now
+):
+    (place,) = reserve(cast.moss_bank)
+    now.move_to(datetime(2026, 12, 14, 9, tzinfo=UTC))
+    ledger.issue(share(payer=cast.moss_bank), by=cast.organiser)
+
+    change(course, net_pence=1300_00, by=cast.organiser)
+
+    assert places.cancel(place, by=cast.sbm).still_pays
+
+
+@pytest.mark.parametrize("is_asked", [False, True])
+def test_a_higher_price_gives_time_to_cancel_until_schools_are_asked_for_their_shares(
+    cast, course, reserve, share, now, is_asked
+):
+    (place,) = reserve(cast.moss_bank)
+    now.move_to(datetime(2026, 12, 14, 9, tzinfo=UTC))
+    invoice = share()
+    if is_asked:
+        ledger.ask(invoice, by=cast.organiser)
+
+    change(course, net_pence=1300_00, by=cast.organiser)
+
+    assert places.cancel(place, by=cast.sbm).still_pays == is_asked
+
+
+def test_a_course_that_has_begun_is_not_cancelled_once_its_cost_is_shared(cast, course, session, reserve, share, now):
+    reserve(cast.moss_bank)
+    share()
+    now.move_to(session.starts_at)
+
+    with pytest.raises(ValidationError, match="can no longer be cancelled"):
+        courses.cancel(course, reason="Too few", by=cast.organiser)
+
+
+def test_another_day_gives_no_time_to_cancel_once_the_cost_is_shared(cast, course, session, reserve, share, now, on):
+    (place,) = reserve(cast.moss_bank)
+    now.move_to(datetime(2026, 12, 14, 9, tzinfo=UTC))
+    share()
+
+    change_session(session, starts_at=on(21).starts_at, ends_at=on(21).ends_at, by=cast.organiser)
+
+    assert places.cancel(place, by=cast.sbm).still_pays
 
 
 def test_whoever_manages_the_invoice_hears_of_a_place_that_is_given_away(cast, reserve, share, news_to):

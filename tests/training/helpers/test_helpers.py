@@ -145,12 +145,16 @@ def test_each_school_asks_is_accepted_and_ends_it_by_itself(cast, ferndale, mana
     actions.ask(ferndale, by=cast.third)
 
     actions.accept(ferndale, by=manager)
+    actions.ask(ferndale, by=cast.third)
+    assert HistoryLine.objects.filter(text__startswith="asked the business manager").count() == 2
     assert memberships.with_training_help().get() == ferndale
 
-    actions.end(moss_bank, by=cast.member)
+    for _ in range(2):
+        actions.end(moss_bank, by=cast.member)
     with pytest.raises(ValidationError, match="no longer needs this"):
         actions.accept(moss_bank, by=manager)
     assert memberships.with_training_help().get() == ferndale
+    assert HistoryLine.objects.filter(text__startswith="stopped the business manager").count() == 1
 
 
 def test_it_ends_when_the_school_leaves_the_group(ferndale, helped, manager):

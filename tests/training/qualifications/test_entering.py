@@ -1,6 +1,7 @@
 """Certificates that people have already: a school enters them, with their number and file."""
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.core.files.storage import default_storage
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
@@ -14,6 +15,7 @@ from tests.pages import follow, pages_in, press, send, text
 from tests.resources.helpers import boxes
 from training import tasks
 from training.models import Certificate, RenewalReminder
+from training.qualifications import actions
 
 AWARDED = {"title": "First aid at work", **boxes("awarded_on", "5 3 2024"), **boxes("renew_by", "7 12 2026")}
 
@@ -66,6 +68,8 @@ def test_nobody_enters_their_own(cast, add, sign_in):
         assert "You can’t enter your own" in text(send(client, add, name=name, **AWARDED))
     own = Qualification.objects.create(user=cast.sbm, title="First aid", awarded_on="2026-01-01")
     assert "You can’t enter your own" in text(client.get(at("correct_qualification", own)))
+    with pytest.raises(ValidationError, match="your own"):
+        actions.keep(own, school=cast.moss_bank, by=cast.sbm)
 
 
 def test_a_school_corrects_and_deletes_what_was_entered_but_not_what_a_course_awarded(

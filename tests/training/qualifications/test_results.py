@@ -123,6 +123,8 @@ def test_nobody_enters_their_own_result(cast, course, session, reserve, sign_in,
 
     assert actions.OWN_RESULT in text(page)
     assert f"number_{own.pk}" not in text(page)
+    with pytest.raises(ValidationError, match="your own result"):
+        actions.enter(session, {own: {"result": 100}}, by=cast.organiser)
 
 
 def test_ones_own_line_in_a_pasted_list_is_named_as_such(cast, course, session, reserve, sign_in, now):
@@ -152,6 +154,9 @@ def test_qualifications_follow_a_corrected_course_and_none_is_taken_away(cast, c
     assert (held.title, held.renew_by.year) == ("Working safely", held.awarded_on.year + 1)
     with pytest.raises(ValidationError, match="the pass mark can’t change"):
         change(fresh(course), pass_mark=72, by=cast.organiser)
+    Course.objects.update(pass_mark=None)
+    with pytest.raises(ValidationError, match="Enter its name"):
+        change(course, award="", renew_after_months=None, by=cast.organiser)
 
 
 def test_a_misspelt_name_is_corrected_on_the_qualification_too(cast, attended, enter, sign_in, news_to):
@@ -165,6 +170,8 @@ def test_a_misspelt_name_is_corrected_on_the_qualification_too(cast, attended, e
 
     assert page in text(send(client, page, name="Jo Hall"))
 
+    for each in attended:  # one has an account, and the other is called that now
+        correct_name(each, name="Jo Hall", by=cast.organiser)
     assert Qualification.objects.get().holder == "Jo Hall"
     assert news_to(cast.sbm)[-1].endswith("corrected the name Jo Hill to Jo Hall")
 
@@ -176,6 +183,8 @@ def test_nobody_changes_the_qualification_or_the_name_of_their_own_place(cast, c
         change(fresh(course), award="Paediatric first aid", by=cast.organiser)
     with pytest.raises(ValidationError, match="your own result"):
         correct_name(attended[1], name=f"{cast.organiser}.", by=cast.organiser)
+    with pytest.raises(ValidationError, match="your own result"):
+        correct_name(attended[1], name="Jo Hall", by=cast.organiser)
 
 
 def test_a_change_brings_back_no_qualification_that_was_deleted(cast, course, attended, enter):

@@ -161,6 +161,13 @@ def test_the_days_that_stay_keep_their_room_when_their_hours_change(cast, weekly
     ]
 
 
+def test_no_room_is_held_for_a_cancelled_session(cast, weekly, hall):
+    session_actions.cancel_session(weekly, reason="Snow", by=cast.organiser)
+
+    with pytest.raises(ValidationError, match="was cancelled"):
+        session_actions.hold_room(weekly, hall, by=cast.organiser)
+
+
 def test_a_day_without_a_room_does_not_take_that_of_a_later_day(cast, weekly, hall):
     bookings.cancel(Booking.objects.held_for(weekly).earliest("starts_at"), reason="Exams", by=cast.organiser)
     shorter = [(start, end - timedelta(hours=1)) for start, end in weekly.times]

@@ -12,7 +12,7 @@ from tests import factories
 from tests.closing import converts
 from tests.pages import send, text, words
 from tests.together import at_once
-from tests.training.changing import change_session, fresh, name, numbers
+from tests.training.changing import change, change_session, fresh, name, numbers
 from training import actions as courses
 from training import home
 from training.models import Place, Swap
@@ -114,8 +114,9 @@ def test_an_offer_ends_when_the_place_changes_or_its_session_begins(cast, course
 
 
 def test_what_cannot_be_offered(cast, course, days, ours, theirs, reserve):
-    with pytest.raises(ValidationError, match="Choose another school of North cluster"):
-        actions.offer(ours, cast.far_away, by=cast.sbm)
+    for school in cast.far_away, cast.moss_bank:
+        with pytest.raises(ValidationError, match="Choose another school of North cluster"):
+            actions.offer(ours, school, by=cast.sbm)
     with pytest.raises(ValidationError, match="has no place on Thursday 14 January 2027 any more"):
         actions.offer(ours, cast.brook_lane, session=days[0], by=cast.sbm)
     swap = actions.offer(ours, cast.brook_lane, by=cast.sbm)
@@ -158,6 +159,23 @@ def test_nobody_is_passed_over_who_waits_since_a_place_was_offered(cast, opened,
 
     with pytest.raises(ValidationError, match="Schools are waiting for a place, so you can no longer take this one"):
         actions.accept(swap, by=cast.organiser)
+
+
+def test_days_are_swapped_while_schools_wait_and_whatever_the_other_school_has(
+    cast, course, days, ours, theirs, reserve
+):
+    (other_day,) = reserve(cast.brook_lane, session=days[0])
+    change(course, maximum=3, by=cast.organiser)
+    (waiting,) = reserve(cast.moss_bank)
+    with pytest.raises(ValidationError, match="is on the waiting list"):
+        actions.offer(waiting, cast.brook_lane, by=cast.sbm)
+
+    swap = actions.offer(ours, cast.brook_lane, session=days[1], by=cast.sbm)
+    with pytest.raises(ValidationError, match="Choose one of your places"):
+        actions.accept(swap, own=other_day, by=cast.organiser)
+    actions.accept(swap, own=theirs, by=cast.organiser)
+
+    assert fresh(ours).session == days[1]
 
 
 def test_a_school_that_left_the_group_takes_no_place(cast, ours):

@@ -1,5 +1,6 @@
 """Places go to those who ask first, and to those who wait as soon as one is free."""
 
+from datetime import timedelta
 from functools import partial
 
 import pytest
@@ -13,6 +14,7 @@ from django.utils import timezone
 from accounts import actions as accounts
 from clusters.actions import close
 from clusters.permissions.table import Job
+from common.editing import Overtaken
 from home.actions import close_group
 from home.personal_data.export import data_of
 from tests import factories
@@ -20,7 +22,7 @@ from tests.pages import send, text
 from tests.together import at_once
 from training import home
 from training.events import actions as events
-from training.models import Choice, Event, Place, Ticket
+from training.models import Choice, Course, Event, Place, Ticket
 from training.tasks import clear_places
 from training.tickets import actions as tickets
 
@@ -64,8 +66,13 @@ def test_two_people_who_want_the_last_place_in_a_part_of_the_day(cast, event, ch
     assert sorted(Choice.objects.values_list("is_waiting", flat=True)) == [False, True]
 
 
-def test_a_press_that_comes_twice_books_once(cast, event):
+def test_a_press_that_comes_twice_books_once(cast, event, now):
     assert tickets.book(event, [], by=cast.member) == tickets.book(event, [], by=cast.member)
+    first = tickets.confirm(tickets.ask(event, [], name="Pat", email="pat@parents.example"))
+    now.shift(timedelta(minutes=1))
+    assert tickets.confirm(first).confirmed_at == first.confirmed_at
+    with pytest.raises(ValidationError, match="was published on"):
+        events.publish(event, by=cast.organiser)
 
 
 def test_who_gets_a_place_while_they_leave_the_waiting_list_leaves_it_free(cast, event):
@@ -106,6 +113,18 @@ def test_nobody_books_what_a_closed_group_runs(cast, event):
         tickets.ask(event, [], name="Pat Rowe", email="pat@parents.example")
 
 
+def test_nobody_hears_of_an_event_or_books_it_before_it_is_published(cast, event, told):
+    Course.objects.update(opened_at=None, confirmed_at=None)
+    factories.membership(cast.partnership, cast.far_away)
+    told()
+
+    events.invite(event, [cast.partnership], by=cast.organiser)
+
+    assert told() == {}
+    with pytest.raises(ValidationError, match="Nobody can book yet"):
+        tickets.ask(Event.objects.get(), [], name="Pat Rowe", email="pat@parents.example")
+
+
 def test_only_those_it_is_for_book(cast, plan):
     event = plan(is_public="", jobs=["site_manager"])
 
@@ -133,6 +152,11 @@ def test_more_room_and_another_place_are_told(cast, event, told):
             "A place has come up for you: Every child talks, Thursday 11 March",
         ],
     }
+    with pytest.raises(Overtaken):
+        events.change(event, [], seen=event.course.version - 1, by=cast.officer)
+    event.course.maximum = 2
+    with pytest.raises(ValidationError, match="3 people already have a place"):
+        events.change(event, [], seen=event.course.version, by=cast.organiser)
 
 
 def test_who_chose_what_is_no_more_is_told(cast, event, choices, told):
@@ -154,6 +178,23 @@ def test_a_cancelled_event_is_told_and_closed(cast, event, told):
     assert told() == {cast.member.email: ["Cancelled: Every child talks, Thursday 11 March"]}
     with pytest.raises(ValidationError, match="cancelled"):
         tickets.book(event, [], by=cast.sbm)
+
+
+def test_once_an_event_has_begun_it_stays_as_it_is_and_so_do_its_tickets(cast, event, now):
+    ticket = tickets.book(event, [], by=cast.member)
+    asked = tickets.ask(event, [], name="Pat", email="pat@parents.example")
+    now.move_to(event.session.starts_at)
+
+    for attempt in (
+        lambda: tickets.ask(event, [], name="Sam", email="sam@parents.example"),
+        lambda: tickets.confirm(asked),
+        lambda: tickets.change(ticket, [], needs="A ramp"),
+        lambda: tickets.cancel(ticket),
+        lambda: events.change(event, [], seen=event.course.version, by=cast.organiser),
+        lambda: events.cancel(event, reason="Snow", by=cast.organiser),
+    ):
+        with pytest.raises(ValidationError, match="has begun"):
+            attempt()
 
 
 def test_someone_with_other_training_that_day_may_come_too(cast, event, plan):
@@ -190,6 +231,31 @@ def test_organisers_do_not_check_themselves_in(cast, event):
 
     with pytest.raises(ValidationError, match="You can’t check yourself in"):
         tickets.check_in(ticket, has_come=True, by=cast.organiser)
+
+
+@pytest.mark.parametrize(("later", "stays"), [(timedelta(hours=1), True), (timedelta(days=1), False)])
+def test_whoever_is_checked_in_early_stays_so_unless_the_day_changes(cast, event, later, stays):
+    tickets.check_in(tickets.book(event, [], by=cast.member), has_come=True, by=cast.organiser)
+    event.session.starts_at += later
+    event.session.ends_at += later
+
+    events.change(event, [], seen=event.course.version, by=cast.organiser)
+
+    assert Place.objects.attended().exists() == stays
+
+
+def test_a_place_is_passed_on_only_during_the_event_by_someone_absent_to_someone_waiting(cast, event, now):
+    absent, present, waiting = (tickets.book(event, [], by=by) for by in (cast.member, cast.sbm, cast.site_manager))
+    let_in = partial(tickets.let_in, by=cast.organiser)
+    with pytest.raises(ValidationError, match=tickets.NOT_UNDER_WAY):
+        let_in(waiting, instead_of=absent)
+    now.move_to(event.session.starts_at)
+    tickets.check_in(present, has_come=True, by=cast.organiser)
+
+    with pytest.raises(ValidationError, match="already has a place"):
+        let_in(present, instead_of=absent)
+    with pytest.raises(ValidationError, match="has been checked in"):
+        let_in(waiting, instead_of=present)
 
 
 @pytest.mark.django_db(transaction=True)
@@ -259,7 +325,26 @@ def test_whoever_leaves_their_school_loses_a_ticket_that_is_only_for_members(cas
         factories.post(cast.sbm, cast.brook_lane, Job.SBM, starts_on="2027-01-04")
 
     clear_places()
-    clear_places()
+    tickets.cancel_with_job(leaver)  # a second worker
 
     assert Ticket.objects.filter(pk=leaver.pk).exists() == keeps
     assert Ticket.objects.waiting().filter(pk=waiting.pk).exists() == keeps
+
+
+def test_whoever_runs_an_event_keeps_their_ticket_when_they_leave_their_school(cast, plan):
+    ticket = tickets.book(plan(is_public=""), [], by=cast.organiser)
+    cast.organiser.posts.filter(school=cast.brook_lane).update(ends_on=timezone.localdate())
+
+    clear_places()
+
+    assert Ticket.objects.get() == ticket
+
+
+def test_an_address_that_was_never_confirmed_is_not_told_of_its_cancelled_ticket(event, told):
+    ticket = tickets.ask(event, [], name="Pat", email="pat@parents.example")
+    told()
+
+    tickets.cancel(ticket, is_removed=True)
+
+    assert not Ticket.objects.exists()
+    assert told() == {}
