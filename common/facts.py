@@ -43,8 +43,8 @@ def changes(before, after):
 
 
 def describe_changes(changes):
-    """ "decision date is now Monday 4 January 2027; parking is now empty", of what `changes` returns."""
-    return "; ".join(f"{change.label.lower()} is now {change.after or 'empty'}" for change in changes.values())
+    """What `changes` returns, in one line: “Where it is” is now Garage; “Parking” is now empty."""
+    return "; ".join(f"“{change.label}” is now {change.after or 'empty'}" for change in changes.values())
 
 
 def simple_fields(model):

@@ -80,7 +80,7 @@ def _changed_terms(before, contract):
     if (contract.vat_percent or 0) != (before.vat_percent or 0):
         changed["vat"] = Change("Tax", "", f"{contract.vat_percent}% VAT" if contract.vat_percent else "no VAT")
     if contract.note != before.note:
-        changed["note"] = Change("The note", "", "different")
+        changed["note"] = Change("Note", "", "different")
     return changed | {name: change for name, change in changes(before, contract).items() if name in Contract.TERMS}
 
 

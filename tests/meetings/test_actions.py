@@ -129,8 +129,8 @@ def test_the_history_says_what_changed(cast, meeting):
     change(meeting, by=cast.organiser, place="Library", title="Heads")
 
     assert HistoryLine.objects.latest("pk").text == (
-        "changed “Spring meeting” of Thursday 14 January 2027, 1:30pm: title is now Heads; "
-        "where is now Library, Brook Lane Primary School"
+        "changed “Spring meeting” of Thursday 14 January 2027, 1:30pm: “Title” is now Heads; "
+        "“Where” is now Library, Brook Lane Primary School"
     )
 
 

@@ -33,8 +33,8 @@ def test_the_history_says_what_was_changed(cast, minibus):
     actions.change(minibus, groups=[cast.cluster], gates={"permit": "2027-01-14"}, seen=1, by=cast.lender)
 
     assert last_line() == (
-        "changed “Minibus”: where it is is now Garage; price is now £15 an hour; "
-        "papers is now Section 19 permit, valid until Thursday 14 January 2027"
+        "changed “Minibus”: “Where it is” is now Garage; “Price” is now £15 an hour; "
+        "“Papers” is now Section 19 permit, valid until Thursday 14 January 2027"
     )
     with pytest.raises(Overtaken):
         actions.change(minibus, groups=[cast.cluster], seen=1, by=cast.organiser)

@@ -98,7 +98,7 @@ def test_a_change_is_told_to_schools_with_places(cast, course, reserve, told):
     assert told() == {}
     change(course, by=cast.organiser, free_until=date(2026, 12, 9))
 
-    news = "last day to cancel for free is now Wednesday 9 December 2026"
+    news = "“Last day to cancel for free” is now Wednesday 9 December 2026"
     kept = "You can cancel your places for free until Friday 11 December 2026, if they haven’t started"
     line = [f"Head teacher, Brook Lane changed the course: {news}. {kept}"]
     assert told() == {HEAD: line, SBM: line}

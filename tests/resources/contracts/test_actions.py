@@ -383,7 +383,9 @@ def test_its_schools_hear_of_other_terms(cast, contract, member, news_to):
 
     actions.change(contract, seen=contract.version, by=cast.organiser)
 
-    assert news_to(cast.sbm)[-1].endswith(f"payer is now {cast.ferndale}; tax is now 5% VAT; supplier is now Other Ltd")
+    assert news_to(cast.sbm)[-1].endswith(
+        f"“Payer” is now {cast.ferndale}; “Tax” is now 5% VAT; “Supplier” is now Other Ltd"
+    )
     assert HistoryLine.objects.latest("pk").text.endswith(": payer, tax, supplier")
 
 

@@ -246,7 +246,7 @@ def test_a_contract_is_not_made_longer_after_its_schools_have_left(cast, sign_in
 def test_schools_hear_of_a_changed_note_which_hides_no_other_change(cast, sign_in, contract, member, news_to):
     submit(sign_in(cast.organiser), "resources:change_contract", contract.pk, note="Small print. " * 50, vat_percent=20)
 
-    assert news_to(cast.sbm)[-1].endswith("tax is now 20% VAT; the note is now different")
+    assert news_to(cast.sbm)[-1].endswith("“Tax” is now 20% VAT; “Note” is now different")
 
 
 def test_an_old_page_keeps_no_school_in_a_contract_that_now_has_vat(cast, sign_in, contract, member):
