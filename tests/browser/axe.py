@@ -27,21 +27,20 @@ def assert_fits(page):
 
 
 def assert_fits_with_large_text(page):
-    """The same on a desktop and a phone whose browser is set to text of twice the size."""
+    """The same in a browser that is set to text of twice the size."""
     debugger = page.context.new_cdp_session(page)
     debugger.send("Page.setFontSizes", {"fontSizes": {"standard": 32}})
     try:
         assert page.evaluate("getComputedStyle(document.documentElement).fontSize") == "32px"
-        for _ in each_width(page, (DESKTOP, PHONE)):
-            assert_fits_here(page)
+        assert_fits(page)
     finally:
         debugger.send("Page.setFontSizes", {"fontSizes": {"standard": 16}})
 
 
-def each_width(page, widths=WIDTHS):
+def each_width(page):
     """Give the window one width after the other, and its own again."""
     own = page.viewport_size
-    for width in widths:
+    for width in WIDTHS:
         page.set_viewport_size({"width": width, "height": 900})
         yield width
     page.set_viewport_size(own)
