@@ -39,7 +39,7 @@ bench: ## Measure pages, the ledger, the outbox and the import
 requirements: ## Write requirements*.txt anew from requirements*.in; with UPGRADE=1, take the newest releases
 	@python3 -m devtools.install --test
 	@for name in requirements requirements-local requirements-test; do \
-	  .venv/bin/uv pip compile --quiet --universal --generate-hashes --python-version 3.11 --no-emit-index-url \
+	  .venv/bin/uv pip compile --quiet --universal --generate-hashes --python-version 3.15 --no-emit-index-url \
 	    --custom-compile-command 'make requirements' $(if $(UPGRADE),--upgrade) $$name.in --output-file $$name.txt || exit 1; \
 	done
 
