@@ -19,7 +19,7 @@ def run():
     )
     number, began = Email.objects.due().count(), time.perf_counter()  # with those of the demo and of the bookings
     # A mail server would be measured too; this backend takes every message at once.
-    with override_settings(EMAIL_BACKEND="django.core.mail.backends.dummy.EmailBackend"):
+    with override_settings(MAILERS={"default": {"BACKEND": "django.core.mail.backends.dummy.EmailBackend"}}):
         while Email.objects.due().exists():
             deliver()
     rate = number / (time.perf_counter() - began)

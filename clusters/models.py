@@ -55,6 +55,9 @@ __all__ = [
 
 
 class GroupQuerySet(ScopedQuerySet):
+    def for_guard(self):
+        return super().for_guard().select_related("authority")
+
     def clusters(self):
         return self.filter(kind=Group.Kind.CLUSTER)
 

@@ -6,6 +6,8 @@ from celery import Celery
 from celery.schedules import crontab
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "config.settings")
+# Django's checks ask the database, and a worker must start while that is away. `migrate` has run them.
+os.environ.setdefault("CELERY_SKIP_CHECKS", "true")
 
 app = Celery("portal")
 app.config_from_object("django.conf:settings", namespace="CELERY")

@@ -7,9 +7,9 @@ from pathlib import Path
 from urllib.parse import urljoin
 
 import environ
-from csp.constants import NONE, SELF
 from django.conf import global_settings
 from django.core.exceptions import ImproperlyConfigured
+from django.utils.csp import CSP
 from django_guid.integrations import CeleryIntegration
 from redis.backoff import NoBackoff
 from redis.retry import Retry
@@ -71,7 +71,6 @@ INSTALLED_APPS = [
     "allauth.socialaccount.providers.openid_connect",
     "allauth.usersessions",
     "crispy_forms",
-    "csp",
     "django_guid",
     "django_htmx",
 ]
@@ -85,7 +84,7 @@ MIDDLEWARE = [
     "config.monitoring.CountRequests",
     "django.middleware.security.SecurityMiddleware",
     "whitenoise.middleware.WhiteNoiseMiddleware",
-    "csp.middleware.CSPMiddleware",
+    "django.middleware.csp.ContentSecurityPolicyMiddleware",
     "django.contrib.sessions.middleware.SessionMiddleware",
     "django.middleware.common.CommonMiddleware",
     "django.middleware.csrf.CsrfViewMiddleware",
@@ -104,7 +103,6 @@ MIDDLEWARE = [
 
 ROOT_URLCONF = "config.urls"
 WSGI_APPLICATION = "config.wsgi.application"
-DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 
 TEMPLATES = [
     {
@@ -236,15 +234,25 @@ INBOX_FOLDER = BASE_DIR / ".local" / "inbox"
 # such as an invitation's calendar beside the text, is left out: it's attached as a file too.
 ANYMAIL = {"IGNORE_UNSUPPORTED_FEATURES": True, **env.dict("ANYMAIL", default={})}
 if "EMAIL_BACKEND" in env.ENVIRON:
-    EMAIL_BACKEND = env.str("EMAIL_BACKEND")
+    mailer = {"BACKEND": env.str("EMAIL_BACKEND")}
 elif "EMAIL_URL" in env.ENVIRON or not DEBUG:
     mail_server = env.email("EMAIL_URL", default="smtp://localhost:25")
-    if mail_server["EMAIL_HOST_USER"] and not mail_server["EMAIL_HOST_PASSWORD"]:
-        mail_server["EMAIL_BACKEND"] = "outbox.oauth.EmailBackend"
-    vars().update(mail_server)
+    wants_token = mail_server["EMAIL_HOST_USER"] and not mail_server["EMAIL_HOST_PASSWORD"]
+    mailer = {
+        "BACKEND": "outbox.oauth.EmailBackend" if wants_token else mail_server["EMAIL_BACKEND"],
+        "OPTIONS": {
+            "host": mail_server["EMAIL_HOST"],
+            "port": mail_server["EMAIL_PORT"],
+            "username": mail_server["EMAIL_HOST_USER"],
+            "password": mail_server["EMAIL_HOST_PASSWORD"],
+            "use_tls": mail_server.get("EMAIL_USE_TLS"),
+            "use_ssl": mail_server.get("EMAIL_USE_SSL"),
+            "timeout": 20,
+        },
+    }
 else:
-    EMAIL_BACKEND = "devtools.inbox.InboxBackend"
-EMAIL_TIMEOUT = 20
+    mailer = {"BACKEND": "devtools.inbox.InboxBackend"}
+MAILERS = {"default": mailer}
 # Where a token comes from that replaces a password in EMAIL_URL or REPLY_MAILBOX_URL, and what is sent there.
 MAIL_OAUTH_URL = env.str("MAIL_OAUTH_URL", default="")
 MAIL_OAUTH_FORM = env.str("MAIL_OAUTH_FORM", default="")
@@ -390,14 +398,12 @@ BROWSER_COOKIE_NAME = "__Host-browser" if HTTPS else "browser"
 CSRF_COOKIE_HTTPONLY = True
 CSRF_FAILURE_VIEW = "config.views.csrf_failure"
 X_FRAME_OPTIONS = "DENY"
-CONTENT_SECURITY_POLICY = {
-    "DIRECTIVES": {
-        "default-src": [SELF],
-        "object-src": [NONE],
-        "base-uri": [NONE],
-        "frame-ancestors": [NONE],
-        "form-action": [SELF, *(urljoin(each["settings"]["server_url"], "/") for each in ORGANISATIONS)],
-    }
+SECURE_CSP = {
+    "default-src": [CSP.SELF],
+    "object-src": [CSP.NONE],
+    "base-uri": [CSP.NONE],
+    "frame-ancestors": [CSP.NONE],
+    "form-action": [CSP.SELF, *(urljoin(each["settings"]["server_url"], "/") for each in ORGANISATIONS)],
 }
 
 # --- monitoring ------------------------------------------------------------------------------------

@@ -6,6 +6,7 @@ import sys
 import time
 
 from devtools.install import CHECKOUT, VENV
+from devtools.services import Services
 from devtools.vulnerabilities import SKIPPED
 
 # What `check --deploy` looks at: a real installation's settings, at addresses where nothing listens.
@@ -40,7 +41,7 @@ def checks():
     return {
         "Python format": [tool("ruff"), "format", "--check", "--quiet", "."],
         "Python lint": [tool("ruff"), "check", "--quiet", "."],
-        "templates": [tool("djade"), "--check", "--target-version", "5.2", *templates],
+        "templates": [tool("djade"), "--check", "--target-version", "6.1", *templates],
         "layers of imports": [tool("lint-imports"), "--no-cache"],
         "missing migrations": [*manage, "makemigrations", "--check", "--dry-run"],
         "deployment": [*manage, "check", "--deploy", "--fail-level", "WARNING"],
@@ -49,12 +50,12 @@ def checks():
     }
 
 
-def main():
+def main(database_url):
     """Run every check, show what the failing ones say, and answer with an exit code."""
     failed = []
     for name, command in checks().items():
         began = time.monotonic()
-        environment = {**os.environ, **INSTALLATION}
+        environment = {**os.environ, **INSTALLATION, "DATABASE_URL": database_url}
         done = subprocess.run(command, cwd=CHECKOUT, env=environment, capture_output=True, text=True, check=False)
         verdict = {0: "passed", SKIPPED: "skipped"}.get(done.returncode, "failed")
         print(f"{verdict}  {name} ({time.monotonic() - began:.1f} s)", flush=True)
@@ -69,4 +70,5 @@ def main():
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    with Services(f"test-{os.getpid()}-check") as services:  # Django's checks ask which PostgreSQL it is
+        sys.exit(main(services.environment["DATABASE_URL"]))

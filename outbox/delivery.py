@@ -8,13 +8,15 @@ import logging
 import re
 import time
 from datetime import timedelta
+from email.headerregistry import HeaderRegistry, UnstructuredHeader
+from email.policy import default as default_policy
 from smtplib import SMTPDataError, SMTPRecipientsRefused, SMTPServerDisconnected
 
 from anymail.exceptions import AnymailRequestsAPIError
 from celery import shared_task
 from django.conf import settings
 from django.core.cache import caches
-from django.core.mail import EmailMultiAlternatives, get_connection
+from django.core.mail import EmailMultiAlternatives, mailers
 from django.db import Error as DatabaseFault
 from django.db import connections
 from django.template.loader import render_to_string
@@ -63,7 +65,7 @@ def deliver():
 def _deliver_batch():
     until = time.monotonic() + BATCH_SECONDS
     try:
-        with get_connection() as connection:
+        with mailers.default as connection:
             caches["notices"].delete(AWAY)
             for _ in range(AT_ONCE):
                 connection.open()  # anew, if the last email broke it off
@@ -162,6 +164,23 @@ def _is_about_the_portal(refusal):
     return bool(ABOUT_THE_PORTAL.search(without_addresses))
 
 
+class OnOneLine(UnstructuredHeader):
+    """A header that programs read. Python would encode a long one, and they would no longer understand it."""
+
+    def fold(self, *, policy):
+        return f"{self.name}: {self}{policy.linesep}"
+
+
+class Message(EmailMultiAlternatives):
+    """An email in which mail programs find the link to unsubscribe, and `bounces` finds its id."""
+
+    def message(self, *, policy=default_policy):
+        headers = HeaderRegistry()
+        for name in ("List-Unsubscribe", "X-Portal-Message-ID"):
+            headers.map_to_type(name, OnOneLine)
+        return super().message(policy=policy.clone(header_factory=headers))
+
+
 def message_of(email):
     """`email` as text and HTML, to the address that its reader has now.
 
@@ -185,7 +204,7 @@ def message_of(email):
         note = rendering.fill("outbox/emails/dead_links", frame)
         body = f"{note}\n\n{rendering.with_secrets_leading_to(reverse('home'), body)}"
     body += "\n\n" + rendering.fill("outbox/emails/foot", frame)
-    message = EmailMultiAlternatives(
+    message = Message(
         subject=email.subject,
         body=rendering.text_of(body) + "\n",
         to=[email.recipient.email if email.recipient else email.address],

@@ -177,7 +177,7 @@ class ScopedQuerySet(models.QuerySet):
         scope = self.model.SCOPE
         joined = {path.rpartition("__")[0] for _, path in scope.places if "__" in path}
         shared = filter(None, (scope.shared_with, scope.guests, *scope.shared_by))
-        return self.select_related(*sorted(joined)).prefetch_related(*shared)
+        return (self.select_related(*sorted(joined)) if joined else self).prefetch_related(*shared)
 
     def labelled(self, label):
         """The one that emails and invitations name so: "resources.resource:17"."""

@@ -42,6 +42,9 @@ def _is_followed():
 
 
 class SchoolQuerySet(ScopedQuerySet):
+    def for_guard(self):
+        return super().for_guard().select_related("authority")
+
     def schools(self):
         """Without colleges, council teams and other partners."""
         return self.filter(kind=School.Kind.SCHOOL)

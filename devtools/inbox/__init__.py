@@ -21,7 +21,7 @@ class InboxBackend(BaseEmailBackend):
         for message in email_messages:
             name = f"{time.time_ns():020d}-{secrets.token_hex(4)}"
             fresh = folder / f"{name}.new"
-            fresh.write_bytes(message.message().as_bytes(linesep="\r\n"))
+            fresh.write_bytes(message.message(policy=policy.SMTP).as_bytes())
             fresh.rename(folder / f"{name}.eml")
         return len(email_messages)
 

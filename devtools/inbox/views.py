@@ -1,9 +1,11 @@
 """The inbox’s pages. config/urls.py includes them while DEBUG is on and never otherwise."""
 
-from csp.decorators import csp_replace
+from django.conf import settings
 from django.http import Http404, HttpResponse
 from django.shortcuts import render
+from django.utils.csp import CSP
 from django.views.decorators.clickjacking import xframe_options_sameorigin
+from django.views.decorators.csp import csp_override
 
 from common.guards import public
 from common.pagination import page_of
@@ -30,12 +32,13 @@ def message(request, name):
 # no page of the portal lets itself be framed.
 @public
 @xframe_options_sameorigin
-@csp_replace(
+@csp_override(
     {
-        "default-src": ["'none'"],
-        "style-src": ["'unsafe-inline'"],
-        "img-src": ["'self'", "data:"],
-        "frame-ancestors": ["'self'"],
+        **settings.SECURE_CSP,
+        "default-src": [CSP.NONE],
+        "style-src": [CSP.UNSAFE_INLINE],
+        "img-src": [CSP.SELF, "data:"],
+        "frame-ancestors": [CSP.SELF],
         "sandbox": ["allow-top-navigation-by-user-activation"],
     }
 )

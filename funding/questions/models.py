@@ -10,6 +10,9 @@ from common.ordering import LAST
 
 
 class QuestionQuerySet(ScopedQuerySet):
+    def for_guard(self):
+        return super().for_guard().select_related("authority")
+
     def of_authority(self, authority):
         return self.filter(authority=authority).order_by("position", "pk")
 

@@ -60,7 +60,8 @@ def data_of(user):
         rows = relation.related_model.objects.filter(**{relation.field.name: user}).order_by("pk")
         if relation.related_model is Followup:  # until the minutes go out, only those who write them know
             rows = rows.announced()
-        rows = rows.select_related(*_named(meta)).prefetch_related(*_schools_of_named(meta))
+        if named := _named(meta):
+            rows = rows.select_related(*named).prefetch_related(*_schools_of_named(meta))
         hidden = _not_readable(rows, user)
         if values := [_values(row, but=but | hidden.get(row.pk, set())) for row in rows]:
             found[f"{meta.verbose_name}: {relation.field.verbose_name}"] = values

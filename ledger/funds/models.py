@@ -17,6 +17,9 @@ out of funds here."""
 
 
 class FundQuerySet(ScopedQuerySet):
+    def for_guard(self):
+        return super().for_guard().select_related("group__authority")
+
     def of_group(self, group):
         return self.filter(group=group)
 

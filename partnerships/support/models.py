@@ -31,6 +31,9 @@ def open_since():
 
 
 class HelpRequestQuerySet(ScopedQuerySet):
+    def for_guard(self):
+        return super().for_guard().select_related("group__authority", "school__authority", "asked_by")
+
     def of_group(self, group):
         return self.filter(group=group)
 

@@ -21,7 +21,8 @@ pytestmark = pytest.mark.django_db(transaction=True)
 def invitation(cast, settings, live_server, tmp_path):
     """The name under which a head teacher's invitation lies in the inbox."""
     settings.ROOT_URLCONF = "tests.devtools.inbox_addresses"
-    settings.EMAIL_BACKEND, settings.INBOX_FOLDER = "devtools.inbox.InboxBackend", tmp_path / "inbox"
+    settings.MAILERS = {"default": {"BACKEND": "devtools.inbox.InboxBackend"}}
+    settings.INBOX_FOLDER = tmp_path / "inbox"
     settings.PORTAL_URL = live_server.url
     starts_at = timezone.now() + timedelta(days=10)
     meeting = Meeting(

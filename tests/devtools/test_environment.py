@@ -95,12 +95,12 @@ def test_a_trial_database_that_older_migrations_made_is_removed(monkeypatch, cap
     services.remove()
 
 
-def test_a_real_installation_never_imports_these_tools():
+def test_a_real_installation_starts_without_its_database_and_never_imports_these_tools():
     program = """
 import json, runpy, sys
 import config.wsgi, config.celery, config.urls
 config.celery.app.loader.import_default_modules()
-sys.argv = ["manage.py", "check"]
+sys.argv = ["manage.py", "check", "--tag", "urls"]
 runpy.run_path("manage.py", run_name="__main__")
 print(json.dumps(sorted(name for name in sys.modules if name.partition(".")[0] in {"devtools", "bench", "tests"})))
 """

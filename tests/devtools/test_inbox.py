@@ -18,7 +18,7 @@ CALENDAR = ("invite.ics", "text/calendar; method=REQUEST", "BEGIN:VCALENDAR\r\nE
 @pytest.fixture
 def folder(settings, tmp_path):
     """The inbox's folder, empty, and the backend that fills it."""
-    settings.EMAIL_BACKEND = "devtools.inbox.InboxBackend"
+    settings.MAILERS = {"default": {"BACKEND": "devtools.inbox.InboxBackend"}}
     settings.INBOX_FOLDER = tmp_path / "inbox"
     return settings.INBOX_FOLDER
 

@@ -30,7 +30,6 @@ def mail_server(settings):
     """A scripted mail server that the portal sends through."""
     script = mail_server_module.Script()
     controller = mail_server_module.start(script)
-    settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
-    settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", controller.port
+    settings.MAILERS = {"default": {"OPTIONS": {"host": "127.0.0.1", "port": controller.port, "timeout": 20}}}
     yield script
     controller.stop()

@@ -1,5 +1,6 @@
 """Emails leave through Django's email backend: claimed by one worker, tried again, never lost."""
 
+import re
 import threading
 from datetime import timedelta
 
@@ -91,6 +92,18 @@ def test_the_daily_summary_can_be_refused_with_one_press(reader, cast, client):
     assert Email.objects.count() == 1
 
 
+def test_long_headers_that_programs_read_arrive_as_they_were_written(reader, cast, mail_server, settings):
+    settings.DEFAULT_FROM_EMAIL = "portal@school-clusters.a-council-with-a-long-name.example"
+    outbox.tell("Something happened", to=[reader], about=cast.cluster)
+    outbox.summarise(reader, until=timezone.now() + timedelta(minutes=1))
+
+    deliver()
+
+    arrived = mail_server.bodies_seen[0].decode()
+    assert re.search(r"^List-Unsubscribe: <http://localhost:8000/\S{60,}>\r$", arrived, re.MULTILINE)
+    assert f"X-Portal-Message-ID: <{Email.objects.get().message_id}@school-clusters." in arrived
+
+
 def test_an_email_follows_its_reader_to_another_address_and_stops_when_the_account_is_closed(send, reader):
     closed = factories.person()
     send([reader, closed])
@@ -177,7 +190,7 @@ def test_an_unconfirmed_email_is_tried_again_before_it_is_too_late(send, mail_se
 
 
 def test_a_server_that_confirms_too_late_counts_as_not_confirming_but_a_refusal_does_not(send, mail_server, settings):
-    settings.EMAIL_TIMEOUT = 1
+    settings.MAILERS["default"]["OPTIONS"]["timeout"] = 1
     send("450@schools.example")
     send("silent-after-data@schools.example")
 
@@ -196,7 +209,7 @@ def test_only_the_chosen_email_is_sent_again(send):
 
 
 def test_a_mail_server_that_is_away_costs_no_try_and_is_named_once_emails_are_late(send, reader, settings):
-    settings.EMAIL_BACKEND, settings.EMAIL_PORT = "django.core.mail.backends.smtp.EmailBackend", 1
+    settings.MAILERS = {"default": {"OPTIONS": {"host": "127.0.0.1", "port": 1}}}
     email = send([reader])
 
     deliver()
@@ -211,7 +224,7 @@ def test_a_mail_server_that_is_away_costs_no_try_and_is_named_once_emails_are_la
 
 
 def test_only_one_worker_tries_a_silent_mail_server_again(send, reader, settings, monkeypatch):
-    settings.EMAIL_BACKEND, tries = "django.core.mail.backends.smtp.EmailBackend", []
+    settings.MAILERS, tries = {"default": {"OPTIONS": {"host": "127.0.0.1"}}}, []
     send([reader])
 
     def hang(address, *_):
@@ -225,7 +238,7 @@ def test_only_one_worker_tries_a_silent_mail_server_again(send, reader, settings
     deliver()
     assert len(tries) == 2
 
-    settings.EMAIL_BACKEND = "django.core.mail.backends.locmem.EmailBackend"
+    settings.MAILERS = {"default": {"BACKEND": "django.core.mail.backends.locmem.EmailBackend"}}
     deliver()
     assert len(mail.outbox) == 1
     assert not caches["notices"].get(AWAY)

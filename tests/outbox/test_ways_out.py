@@ -88,7 +88,7 @@ def test_a_provider_is_chosen_by_settings(provider):
 
 
 def test_what_a_provider_refuses_for_good_is_not_tried_again(provider, template, settings, db):
-    settings.EMAIL_BACKEND = "anymail.backends.postmark.EmailBackend"
+    settings.MAILERS = {"default": {"BACKEND": "anymail.backends.postmark.EmailBackend"}}
     _, settings.ANYMAIL = provider
     for reader in ("unknown", "head"):
         outbox.send(template("Subject\n\nBody"), to=f"{reader}@schools.example")
@@ -102,7 +102,7 @@ def test_what_a_provider_refuses_for_good_is_not_tried_again(provider, template,
 
 
 def test_a_silent_provider_may_have_sent_the_email_but_one_that_is_away_has_not(template, settings, db):
-    settings.EMAIL_BACKEND = "anymail.backends.postmark.EmailBackend"
+    settings.MAILERS = {"default": {"BACKEND": "anymail.backends.postmark.EmailBackend"}}
     name = template("Subject\n\nBody")
     with socket.create_server(("127.0.0.1", 0)) as silent:
         address = f"http://127.0.0.1:{silent.getsockname()[1]}/"

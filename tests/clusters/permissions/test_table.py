@@ -30,7 +30,7 @@ def found(rows, user, permissions):
         model.objects.where(user, may=each).filter(**these).order_by().values_list(Value(each), "pk")
         for each in permissions
     ]
-    return set(wheres[0].union(*wheres[1:], all=True))
+    return set(wheres[0].union(*wheres[1:], all=True).order_by())
 
 
 @pytest.mark.parametrize("one_in", [4, pytest.param(1, marks=pytest.mark.trial)])

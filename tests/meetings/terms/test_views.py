@@ -274,8 +274,14 @@ def test_an_event_that_ends_at_midnight_ends_the_day_before(cast, sign_in):
     assert "Tuesday 20 July" in upload_event(sign_in(cast.officer), cast.ashworth, event)
 
 
+def test_a_time_zone_that_does_not_exist_is_taken_for_londons(cast, sign_in):
+    event = "DTSTART;TZID=Europe:20270607T233000\nDTEND;TZID=Europe:20270720T233000"
+
+    assert "Monday 7 June to Tuesday 20 July" in upload_event(sign_in(cast.officer), cast.ashworth, event)
+
+
 @pytest.mark.parametrize(
-    "event", ["DTSTART;TZID=Europe:20270607T090000", "DTSTART;VALUE=DATE:00010101\nDTEND;VALUE=DATE:00010101"]
+    "event", ["DTSTART;TZID=Europe/London:20270607T250000", "DTSTART;VALUE=DATE:00010101\nDTEND;VALUE=DATE:00010101"]
 )
 def test_a_calendar_file_with_impossible_times_gets_a_sentence(cast, sign_in, event):
     assert "This isn’t a calendar file" in upload_event(sign_in(cast.officer), cast.ashworth, event)
