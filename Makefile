@@ -1,4 +1,4 @@
-# The portal's commands. Each installs what it needs; python3 (3.11 or later) and make are enough.
+# The portal's commands. Each installs what it needs; python3 (3.15 or later) and make are enough.
 .DEFAULT_GOAL := help
 .PHONY: help run test check check-static trials bench requirements sbom format
 

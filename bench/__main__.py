@@ -14,6 +14,7 @@ import django
 
 from bench.load import PORTAL_PORT
 from devtools.services import Services
+lazy from bench import every_page, ledger, nation, outbox, pages, register, stage, tasks  # they need settings
 
 SECRET = "only-for-the-bench-0123456789-0123456789-0123456789-0123456789"  # noqa: S105 - it guards nothing: the bench throws its database away
 PASSWORD = "a pass phrase for the bench"  # noqa: S105 - of people who live as long as the bench
@@ -44,8 +45,6 @@ def main():
             DEMO_PASSWORD=PASSWORD,
         )
         django.setup()
-        from bench import every_page, ledger, nation, outbox, pages, register, stage, tasks  # noqa: PLC0415 - needs settings
-
         stage.prepare()
         if not chosen.only or {"pages", "nation"} & set(chosen.only):
             measure_again = pages.run(stack, chosen.seconds, PASSWORD)

@@ -50,7 +50,7 @@ class Bucket(S3Storage):
         """Delete the file. If that fails, a worker tries again, and meanwhile the nightly check names the file."""
         try:
             super().delete(name)
-        except (BotoCoreError, ClientError):
+        except BotoCoreError, ClientError:
             logger.exception("%s can't be deleted from the bucket", name)
             tasks.soon(tasks.delete_from_bucket, bucket=self.bucket_name, name=name)
 

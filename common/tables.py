@@ -113,7 +113,7 @@ def _sheets(content):
         for sheet in sheets:
             sheet.reset_dimensions()  # Some programs write wrong ones.
         return list(_tables_in(sheets))
-    except (ValidationError, MemoryError):
+    except ValidationError, MemoryError:
         raise
     except Exception as broken:  # openpyxl raises many kinds, whatever is wrong with the file
         raise ValidationError(f"The file may be damaged, or isn’t an Excel workbook. {CHOOSE}") from broken

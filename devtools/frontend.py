@@ -44,8 +44,8 @@ ICONS = NODE_MODULES / "lucide-static" / "icons"
 TEMPLATE_TAG = re.compile("{%.*?%}")
 QUOTED = re.compile('"([a-z0-9-]+)"')
 SOURCE_MAP = re.compile(rb"^//# sourceMappingURL=.*$", re.MULTILINE)
-# Node may be the system's or, on machines without it, our own.
-PATH = f"{os.environ.get('PATH', os.defpath)}{os.pathsep}{HOME / NODE / 'bin'}"
+# Node is the system's or, on machines with none or an old one, our own.
+PATH = f"{HOME / NODE / 'bin'}{os.pathsep}{os.environ.get('PATH', os.defpath)}"
 
 
 def program(name):
@@ -54,8 +54,9 @@ def program(name):
 
 
 def node_works():
-    """Whether node and npm both run."""
-    return works(program("node"), "--version") and works(program("npm"), "--version")
+    """Whether node is release 26 or later, and npm runs too."""
+    is_recent = "process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)"
+    return works(program("node"), "--eval", is_recent) and works(program("npm"), "--version")
 
 
 def install_packages():

@@ -1,15 +1,17 @@
 """Install what `make run` needs into this checkout. Runs under the system's python3: standard library only.
 
-`--test` installs what `make test` needs as well, `--server` only what a real installation needs. A step is skipped
-when the files it depends on haven't changed.
+`--test` installs what `make test` needs as well, `--server` only what a real installation needs. That includes Python,
+so this file and conda.py also run under Debian 12's 3.11. A step is skipped when its files haven't changed.
 """
 
 import fcntl
 import hashlib
 import os
+import re
 import shutil
 import subprocess
 import sys
+import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -22,13 +24,16 @@ CHECKOUT_ID = hashlib.sha256(str(CHECKOUT).encode()).hexdigest()[:12]
 # checkout below /root.
 HOME = Path("/var/lib") / f"portal-{CHECKOUT_ID}" if os.getuid() == 0 else LOCAL / "services"
 
-# What servers run. It takes a quarter less time than a Python that pyenv has compiled, so .venv prefers it.
-DEBIAN_PYTHON = "/usr/bin/python3.11"
-POSTGRESQL, VALKEY, NODE = "postgresql-18.6", "valkey-server-9.1.0", "nodejs-24.16.0"
+# Debian has no such Python, so a server gets its own. Releases share it, and the portal's account can read it.
+SERVER_PYTHON = Path("/opt/portal/python-3.15.1")
+CERTIFICATES = Path("/etc/ssl/certs/ca-certificates.crt")
+POSTGRESQL, VALKEY, NODE = "postgresql-18.6", "valkey-server-9.1.0", "nodejs-26.10.0"
 
 TO_SERVE = ["requirements.txt"]
 TO_RUN = ["requirements-local.txt", *TO_SERVE]  # uv, among the first, then installs the others
 TO_TEST = [*TO_RUN, "requirements-test.txt"]
+# Each list is complete, so nobody needs to look for what a package says it needs.
+PIP_INSTALL = ["install", "--quiet", "--require-hashes", "--no-deps", "--only-binary", ":all:"]
 
 # Chromium without its windows takes half the processor's time of the whole one.
 HEADLESS = "chromium-headless-shell"
@@ -51,9 +56,7 @@ def install_python_packages(*requirements):
         stamp, digest = VENV / f"{name}.stamp", digest_of(CHECKOUT / name)
         if not is_current(stamp, digest):
             print(f"Installing the Python packages of {name}.", flush=True)
-            # The list is complete, so nobody needs to look for what a package says it needs.
-            install = ["install", "--quiet", "--require-hashes", "--no-deps", "--only-binary", ":all:"]
-            install += ["-r", CHECKOUT / name]
+            install = [*PIP_INSTALL, "-r", CHECKOUT / name]
             # uv takes seconds where pip takes a minute, but it doesn't know pip's settings, such as those of a mirror.
             if not works(VENV / "bin" / "uv", "pip", *install, "--python", PYTHON):
                 pip = [PYTHON, "-m", "pip", "--disable-pip-version-check"]
@@ -85,11 +88,29 @@ def build_front_end():
         raise InstallError("The front end could not be built: see above.")
 
 
-def make_venv():
-    """Make .venv, unless there is one that works."""
-    if works(PYTHON, "-c", "import pip"):
+def install_server_python():
+    """Install SERVER_PYTHON from conda-forge, with the help of the system's older one, and return its path."""
+    if not (SERVER_PYTHON / "installed").exists():
+        failure = f"{SERVER_PYTHON.name} could not be installed: see above."
+        print(f"Installing {SERVER_PYTHON.name} from conda-forge.", flush=True)
+        rattler = re.search(r"py-rattler==.*(\n +.*)*", (CHECKOUT / "requirements-local.txt").read_text())[0]
+        with tempfile.TemporaryDirectory(dir=LOCAL) as folder:
+            helper, needed = Path(folder) / "bin" / "python", Path(folder) / "requirements.txt"
+            needed.write_text(rattler)
+            run([sys.executable, "-m", "venv", folder], failure)
+            run([helper, "-m", "pip", *PIP_INSTALL, "-r", needed], failure)
+            run([helper, "-m", "devtools.conda", SERVER_PYTHON.name, SERVER_PYTHON], failure)
+        # It trusts whom the server trusts, such as the council's own certificate authority.
+        (SERVER_PYTHON / "ssl" / "cert.pem").unlink(missing_ok=True)
+        (SERVER_PYTHON / "ssl" / "cert.pem").symlink_to(CERTIFICATES)
+        (SERVER_PYTHON / "installed").touch()
+    return SERVER_PYTHON / "bin" / "python3"
+
+
+def make_venv(python):
+    """Make .venv with `python`, unless there is one that works and was made with it."""
+    if PYTHON.resolve() == Path(python).resolve() and works(PYTHON, "-c", "import pip"):
         return
-    python = DEBIAN_PYTHON if works(DEBIAN_PYTHON, "-c", "import ensurepip, venv") else sys.executable
     if not works(python, "-c", "import ensurepip, venv"):
         apt_install("python3-venv")
     print("Making a virtual environment in .venv.", flush=True)
@@ -179,12 +200,12 @@ def apt_install(*packages):
 
 def main(arguments):
     """Install everything, one process at a time."""
-    if sys.version_info < (3, 11):  # noqa: UP036 - explains the failure to people with an older one
-        sys.exit(f"The portal needs Python 3.11 or later, and python3 is {sys.version.split()[0]}.")
+    if sys.version_info < (3, 15) and "--server" not in arguments:
+        sys.exit(f"The portal needs Python 3.15 or later, and python3 is {sys.version.split()[0]}.")
     LOCAL.mkdir(exist_ok=True)
     with (LOCAL / "install.lock").open("a") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        make_venv()
+        make_venv(install_server_python() if "--server" in arguments else sys.executable)
         install_python_packages(
             *(TO_TEST if "--test" in arguments else TO_SERVE if "--server" in arguments else TO_RUN)
         )

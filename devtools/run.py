@@ -60,7 +60,7 @@ class Program:
         self.process.terminate()
         try:
             self.process.wait(15)
-        except (subprocess.TimeoutExpired, KeyboardInterrupt):
+        except subprocess.TimeoutExpired, KeyboardInterrupt:
             os.killpg(self.process.pid, signal.SIGKILL)
             self.process.wait()
 
@@ -117,7 +117,7 @@ def wait_until_ready(programs, seconds=60):
             web.request("GET", "/readyz", headers={"Host": os.environ["PORTAL_URL"].partition("://")[2]})
             if web.getresponse().status < 500:
                 return
-        except (OSError, http.client.HTTPException):
+        except OSError, http.client.HTTPException:
             time.sleep(0.1)
     raise RunError(f"The portal wasn't ready after {seconds} seconds. Its logs are in {LOGS.relative_to(CHECKOUT)}.")
 

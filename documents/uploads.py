@@ -317,7 +317,7 @@ def _packed_objects(content, plain):
                 if length > MOST_XML:
                     raise ValidationError(TOO_LONG)
         return unpacked
-    except (ValidationError, MemoryError):
+    except ValidationError, MemoryError:
         raise
     except Exception as broken:  # whatever is wrong with it
         if b"%%EOF" not in content.rstrip(b"\0 \t\r\n")[-1024:]:  # one for "fast web view" has another near its start

@@ -48,7 +48,7 @@ def times_in(texts):
             start, end = (datetime.fromtimestamp(int(each), UTC) for each in text.split("-"))
             if start < end < start + ONE_DAY < LATEST:
                 times.append((start, end))
-        except (ValueError, OverflowError, OSError):
+        except ValueError, OverflowError, OSError:
             continue
     return times
 

@@ -81,7 +81,7 @@ class DraftLine:
                 self.name = f"{self.name.partition('-')[0]}-{self.item.pk}-{self.row.pk}"
         except ValidationError as refusal:
             self.form.add_error(None, refusal)
-        except (Decision.DoesNotExist, Followup.DoesNotExist):
+        except Decision.DoesNotExist, Followup.DoesNotExist:
             self.form.add_error(None, "Someone has just removed this. To bring it back, save it again.")
         return self.form.is_valid()
 

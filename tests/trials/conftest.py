@@ -87,7 +87,7 @@ def _make_bucket(account, log):
     while True:
         try:
             return s3.create_bucket(Bucket="documents")
-        except (BotoCoreError, ClientError):
+        except BotoCoreError, ClientError:
             assert time.monotonic() < until, log.read_text()[-3000:]
             time.sleep(0.5)
 
