@@ -38,7 +38,7 @@ def _rows_of(invoice):
     found += [model.objects.filter(invoice=invoice) for model in (PaidLine, Share, Recharge)]
     found += [Email.objects.about(invoice)]
     with connection.cursor() as cursor:
-        return [row for rows in found for row in _as_text(cursor, rows.order_by())]
+        return [*_as_text(cursor, rows.order_by()) for rows in found]
 
 
 def _as_text(cursor, rows):

@@ -123,7 +123,7 @@ def school_followed(membership, *, successors, moving, by):
     new = listed([f"{school} from {dates.short_day(day)}" for school, day in successors.items()])
     line = f"{membership.school} is followed by {new}. Its places on courses, bookings and awards don’t move"
     line = ". ".join([line, *only_invited(membership.school, successors)])
-    there = [post for school in successors for post in school.posts.not_ended()]
+    there = [*school.posts.not_ended() for school in successors]
     _tell_organisers(line, membership, staying=[post.user_id for post in [*moving, *there]], by=by)
 
 

@@ -228,7 +228,7 @@ def read_lines(authority, text, *, most=MOST_LINES):
 
     def beginning_with(name):
         """The register tells some schools of one name apart by adding their place, and leaves one without."""
-        longer = [school for known in by_name if known.startswith(f"{name} ") for school in by_name[known]]
+        longer = [*by_name[known] for known in by_name if known.startswith(f"{name} ")]
         return list(dict.fromkeys([*by_name[name], *longer]))
 
     def called(name):

@@ -15,7 +15,7 @@ def checked(*models):
             yield
     except IntegrityError as error:
         name = error.__cause__.diag.constraint_name
-        for constraint in [constraint for model in models for constraint in model._meta.constraints]:
+        for constraint in [*model._meta.constraints for model in models]:
             if constraint.name == name:
                 message, code = constraint.get_violation_error_message(), constraint.violation_error_code
                 raise ValidationError(message, code=code) from error

@@ -27,7 +27,7 @@ class FileRefusedError(FilesAwayError):
 
 def file_fields():
     """The FileFields of all models."""
-    fields = [field for model in apps.get_models() for field in model._meta.concrete_fields]
+    fields = [*model._meta.concrete_fields for model in apps.get_models()]
     return [field for field in fields if isinstance(field, models.FileField)]
 
 

@@ -35,7 +35,7 @@ UPLOADED_BY_NOW = timedelta(hours=1)
 
 def reconcile():
     """Every difference, as a list of sentences."""
-    differences = [difference for step in STEPS for difference in run_step(step)]
+    differences = [*run_step(step) for step in STEPS]
     notices.reconciled(len(differences))
     return differences
 

@@ -118,7 +118,7 @@ def areas_of(user):
 
 def governor_groups_in_short(areas):
     """ "10 governor groups. 7 are ready to meet." Ready ones have a clerk and a date. Empty without any groups."""
-    groups = [group for area in areas for group in area.governor_groups]
+    groups = [*area.governor_groups for area in areas]
     if not groups:
         return ""
     ready = sum(bool(group.has_help and group.meets_at) for group in groups)

@@ -181,7 +181,7 @@ def add_schools(request, partnership):
             ("Already joining later", plan.joining_later),
             ("Left out", form.left_out),
         ]
-        told = [head for school in plan.new for head in heads[school.pk]]
+        told = [*heads[school.pk] for school in plan.new]
         return {
             "title": "Check before you add schools",
             "lead": "",

@@ -169,7 +169,7 @@ def _notes(course, places, *, why="", dropped=()):
     sessions = dict.fromkeys(place.session for place in places if place.session)
     if not sessions or not course.confirmed_at:
         return []
-    days = [event for session in sessions for event in events_of(session, course, why=why, is_busy=False)]
+    days = [*events_of(session, course, why=why, is_busy=False) for session in sessions]
     days += [event_of(day, course, why="It moved", is_busy=False) for day in dropped]
     return [calendars.note(days)]
 

@@ -55,7 +55,7 @@ def area(request, authority):
 def without_head(request, authority):
     """Every school that has no head teacher on record."""
     page = page_of(School.objects.of_authority(authority).without_head(), request)
-    heads = [head for school in page for head in school.heads]
+    heads = [*school.heads for school in page]
     emails = Email.objects.about(*heads).order_by("pk").only("about", "state", "last_error")
     last = {email.about: email for email in emails}
     for head in heads:

@@ -24,7 +24,7 @@ def outdated():
         for area in areas[school.pk]:
             called[names[school.pk], area].append(school)
     for school in schools:
-        detail = _detail(school, [other for area in areas[school.pk] for other in called[names[school.pk], area]])
+        detail = _detail(school, [*called[names[school.pk], area] for area in areas[school.pk]])
         if detail != school.told_apart_by:
             school.told_apart_by = detail
             yield school

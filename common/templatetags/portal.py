@@ -120,13 +120,13 @@ def _problems(context):
     if known is None:
         # Some of allauth's views hand one form over under two names.
         forms = {id(context[name]): context[name] for name in FORMS_IN_CONTEXT if context.get(name)}
-        known = context.render_context["problems"] = [problem for form in forms.values() for problem in _of(form)]
+        known = context.render_context["problems"] = [*_of(form) for form in forms.values()]
     return known
 
 
 def _of(form):
     if isinstance(form, list | tuple):
-        return [problem for each in form for problem in _of(each)]
+        return [*_of(each) for each in form]
     if hasattr(form, "non_form_errors"):
         return [(message, "") for message in form.non_form_errors()] + _of(form.forms)
     if not getattr(form, "is_bound", False) or not hasattr(form, "non_field_errors"):

@@ -25,7 +25,7 @@ def changed(round, before, days, *, by):
     if round.meets_on != before.meets_on:
         affected += [round.meets_on, before.meets_on]
     day = min((each for each in affected if each >= timezone.localdate()), default=None)
-    waiting = {person for request in round.requests.undecided().for_guard() for person in who_asks(request)}
+    waiting = {*who_asks(request) for request in round.requests.undecided().for_guard()}
     to = [person for person in waiting if person.has_perm(Permission.FUNDING_VIEW, budget)]
     to += members.who_is_told(budget.group)
     outbox.tell(f"Changed: a panel meets on {days}", to=to, about=budget, must_act=closes_earlier, day=day, by=by)

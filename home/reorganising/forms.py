@@ -200,7 +200,7 @@ class CouncilForm(forms.Form):
         if takes_rest and (cleaned.get("areas") or cleaned.get("text", "").strip()):
             self.add_error("which", "Choose “Some” to give it the schools that you’ve ticked or listed, or clear them")
         elif not takes_rest:
-            named = [school for name in cleaned.get("areas", ()) for school in self.area_schools[name]]
+            named = [*self.area_schools[name] for name in cleaned.get("areas", ())]
             named += [*self.found, *(school_meant(line, cleaned) for line in self.lines)]
             chosen = dict.fromkeys(filter(None, named))
             if strangers := [str(each) for each in chosen if each.authority_id != self.plan.authority_id]:

@@ -97,8 +97,8 @@ class Search:
         typed = " ".join(words)
         titles = [title for (title,) in _ask(TITLES, self.may_open | {"typed": typed})]
         titles += self.schools.named_like(typed).values_list("name", flat=True)[:MOST_SCHOOLS]
-        known = {word for title in titles for word in re.findall(r"\w+", title.lower())}
-        known |= {word for title in titles for word in re.findall(r"\w+-\w+", title.lower())}
+        known = {*re.findall(r"\w+", title.lower()) for title in titles}
+        known |= {*re.findall(r"\w+-\w+", title.lower()) for title in titles}
         return [_closest(word, known) for word in words]
 
 

@@ -177,7 +177,7 @@ def _split_amount(row, columns):
 def _refuse_moved_amounts(rows, heading, columns):
     """Raise ValidationError for a row with a cell too many and words in its first column of amounts. A comma in its
     text has moved what was paid out into the column of what was paid in. `rows` is {number: row}."""
-    amounts = [column for kind in AMOUNTS + LAST_RESORTS for column in columns[kind]]
+    amounts = [*columns[kind] for kind in AMOUNTS + LAST_RESORTS]
     amounts = [column for column in amounts if not BOTH_WAYS.search(_heading(heading[column]))]
     if not amounts:
         return

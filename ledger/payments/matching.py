@@ -97,7 +97,7 @@ def match(lines, recharges, *, own=(), payments=(), neighbours=()):
                 again = _why_again(line, recharge, others[part], is_named=is_named, own=open_.own)
                 why = open_.why_unlikely(line, recharge) or again or doubt
                 found.setdefault(place, []).append(Match(line, recharge, open_.others[recharge], part, why))
-    return [match for place in sorted(found) for match in found[place]]
+    return [*found[place] for place in sorted(found)]
 
 
 def _why_again(line, recharge, payments, *, is_named, own):

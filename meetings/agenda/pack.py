@@ -26,7 +26,7 @@ def pack_of(meeting):
     """The pack of `meeting`, as an open file. Papers that aren't PDFs are only named in it, and so are all of them if
     they take too much time or memory."""
     items = list(meeting.agenda.accepted().for_listing())
-    if contents := _contents([paper for item in items for paper in item.papers.all()]):
+    if contents := _contents([*item.papers.all() for item in items]):
         with suppress(separate.StoppedError):
             return io.BytesIO(_with_papers(meeting, items, contents))
     return io.BytesIO(_agenda(meeting, items, {}))

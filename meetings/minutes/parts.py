@@ -58,5 +58,5 @@ def parts_of(meeting):
 def add_objections(parts):
     """Give each decision of `parts` its `objections`: the replies of absent schools that are against it. One query."""
     against = Reply.objects.filter(choice=Reply.Choice.OBJECT).select_related("school").order_by("school__name")
-    decisions = [decision for part in parts for decision in part.decisions]
+    decisions = [*part.decisions for part in parts]
     prefetch_related_objects(decisions, Prefetch("replies", against, to_attr="objections"))

@@ -31,7 +31,7 @@ class Plan:
         self.hosted = Meeting.objects.of_group(group).not_cancelled().last_hosted()
         self.leave_on = dict(group.memberships.current().exclude(ends_on=None).values_list("school", "ends_on"))
         self.meetings = [self._meeting(day, self._host_on(day, form.schools)) for day in days]
-        self.notes = [note for day in days for note in closures.warnings(schools, day, closed=self.closed)]
+        self.notes = [*closures.warnings(schools, day, closed=self.closed) for day in days]
         self.notes += closures.beyond_terms(schools, days, known)
         if days and not terms:
             self.notes.append("We don’t have the term dates, so some of these may be in the holidays. Please check.")

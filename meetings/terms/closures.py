@@ -110,7 +110,7 @@ def beyond_terms(schools, days, known):
     council that has entered no terms at all: its schools would have to confirm every day that they pick."""
     authorities = {school.authority_id for school in schools if not school.is_partner}
     entered = [terms for authority, (_, terms) in known.items() if authority in authorities and terms]
-    unknown = sorted({day for terms in entered for day in unknown_days(days, terms)})
+    unknown = sorted({*unknown_days(days, terms) for terms in entered})
     if not unknown:
         return []
     when = " to ".join(dict.fromkeys([dates.near_day(unknown[0]), dates.near_day(unknown[-1])]))

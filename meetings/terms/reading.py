@@ -170,7 +170,7 @@ class TermDates:
             is_told = any(first < after and before < last for first, last in self._terms)
             if THREE_WEEKS < after - before < FIVE_MONTHS and not is_told and not _is_summer(before, after):
                 self._terms.append((before + ONE_DAY, after - ONE_DAY))
-        days = {day for term in self._terms for day in weekdays(*term)}
+        days = {*weekdays(*term) for term in self._terms}
         days.difference_update(*(weekdays(*each) for each in self._holidays))
         return [Term(first_day=first, last_day=last) for first, last in in_a_row(days)]
 

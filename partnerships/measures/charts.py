@@ -100,7 +100,7 @@ class Chart:
     """How high it is between its edges."""
 
     def __init__(self, measure, values, span, latest):
-        every = [value for of_line in values.values() for value in of_line.values()]
+        every = [*of_line.values() for of_line in values.values()]
         self.scale = _scale(min(every), max(every), measure.decimals)
         # A unit in words would leave no room for the lines.
         self.up = [Tick(self._y(value), measure.format(value).partition(" ")[0]) for value in self.scale]

@@ -275,7 +275,7 @@ def _with_those_nearby(absence):
     after it. For someone who comes on Thursdays, each Thursday is a week."""
     first, after = absence.starts_on - LONGEST_ABSENCE, absence.ends_on + LONGEST_ABSENCE
     nearby = absence.shared.absences.filter(school=absence.school_id, starts_on__lt=after, ends_on__gt=first)
-    days = {day for each in [absence, *nearby] for day in weekdays(each.starts_on, each.last_day)}
+    days = {*weekdays(each.starts_on, each.last_day) for each in [absence, *nearby]}
     return timedelta(weeks=max(Counter(day.weekday() for day in days).values(), default=0))
 
 

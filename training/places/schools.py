@@ -87,7 +87,7 @@ def schools_that_send(user, course):
 
 def _in_groups_of(course, schools):
     """Those of `schools`, {group's id: ids of schools}, that are in a group of `course`."""
-    return {school for group in course.groups for school in schools.get(group.pk, ())}
+    return {*schools.get(group.pk, ()) for group in course.groups}
 
 
 def school_that_sends(user, course):

@@ -63,7 +63,7 @@ def _closed_schools(form):
     session = form.instance
     schools = session.course.schools()
     days = [[dates.in_london(at).date() for at in times] for times in session.times]
-    warnings = [warning for first, last in days for warning in closures.warnings(schools, first, last)]
+    warnings = [*closures.warnings(schools, first, last) for first, last in days]
     return warnings and {"title": "Check the date", "lead": f"{session}.", "warnings": warnings}
 
 
