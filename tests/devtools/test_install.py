@@ -1,12 +1,16 @@
 """Installing does nothing twice, and packages are the ones whose hashes we know."""
 
+import os
 import re
+import shutil
 import subprocess
 import sys
+import tomllib
+from pathlib import Path
 
 import pytest
 
-from devtools import install
+from devtools import frontend, install
 from devtools.install import CHECKOUT, InstallError
 
 DOWNLOAD = re.compile(r'^--(index-url|find-links)|"resolved"|://\S+\.(whl|tgz|tar\.gz)', re.MULTILINE)
@@ -37,3 +41,46 @@ def test_a_failing_step_shows_its_output(capfd):
         install.run([sys.executable, "-c", "print('because'); raise SystemExit(1)"], "It could not be done")
 
     assert "because" in capfd.readouterr().err
+
+
+def test_every_file_asks_for_the_same_python():
+    version = (CHECKOUT / ".python-version").read_text().strip()
+
+    assert tomllib.loads((CHECKOUT / "pyproject.toml").read_text())["project"]["requires-python"] == f">={version}"
+    assert install.SERVER_PYTHON.name.startswith(f"python-{version}.")
+    assert f"--python-version {version} " in (CHECKOUT / "Makefile").read_text()
+
+
+def test_an_environment_of_another_python_is_made_anew_and_ones_own_is_kept(tmp_path, monkeypatch):
+    monkeypatch.setattr(install, "VENV", tmp_path)
+    monkeypatch.setattr(install, "PYTHON", tmp_path / "bin" / "python")
+    install.PYTHON.parent.mkdir()
+    install.PYTHON.symlink_to(shutil.which("true"))
+
+    install.make_venv(sys.executable)
+    (tmp_path / "kept").touch()
+    install.make_venv(sys.executable)
+
+    assert install.PYTHON.resolve() == Path(sys.executable).resolve()
+    assert (tmp_path / "kept").exists()
+
+
+@pytest.mark.parametrize(("release", "will_do"), [(24, False), (26, True), (28, True)])
+def test_an_old_node_will_not_do(release, will_do, tmp_path, monkeypatch):
+    (tmp_path / "pretend.js").write_text(f"Object.defineProperty(process.versions, 'node', {{value: '{release}.1.0'}})")
+    monkeypatch.setenv("NODE_OPTIONS", f"--require {tmp_path / 'pretend.js'}")
+
+    assert frontend.node_works() is will_do
+
+
+@pytest.mark.trial
+def test_a_servers_own_python_installs_the_portals_which_trusts_whom_the_server_trusts(tmp_path):
+    folder = tmp_path / install.SERVER_PYTHON.name
+    program = f"from devtools import install as i; i.SERVER_PYTHON = i.Path('{folder}'); i.install_server_python()"
+    subprocess.run([shutil.which("python3", path=os.defpath), "-c", program], cwd=CHECKOUT, check=True)
+
+    ask = "import platform, ssl; print(platform.python_version(), ssl.get_default_verify_paths().cafile)"
+    version, trusted = subprocess.check_output([folder / "bin" / "python3", "-c", ask], env={}, text=True).split()
+
+    assert f"python-{version}" == folder.name
+    assert Path(trusted).resolve() == install.CERTIFICATES.resolve()
