@@ -31,7 +31,7 @@ async function staySignedIn() {
 
 wasSeen();
 otherTabs.addEventListener("message", startAgain);
-addEventListener("htmx:afterRequest", ({ detail }) => detail.successful && wasSeen());
+addEventListener("htmx:after:request", ({ detail }) => detail.ctx.response.status < 400 && wasSeen());
 addEventListener("input", staySignedIn);
 dialog.addEventListener("close", staySignedIn);
 dialog.querySelector("button").addEventListener("click", () => dialog.close());

@@ -16,7 +16,15 @@ function show(box, text) {
   if (box === document.activeElement) box.setSelectionRange(caret, caret);
 }
 
-form.addEventListener("htmx:beforeRequest", (event) => {
+// A name in the register is sent without the notes: only the answer to the form's own save is taken in.
+form.addEventListener("htmx:before:request", ({ target, detail }) => {
+  if (!target.closest("#here")) return;
+  const { request } = detail.ctx;
+  const isNeeded = ([name]) => ["csrfmiddlewaretoken", "do"].includes(name);
+  request.body = new URLSearchParams([...request.body].filter(isNeeded));
+});
+
+form.addEventListener("htmx:before:request", (event) => {
   if (event.target !== form) return;
   if ((document.hidden || "leftAlone" in document.body.dataset) && notes.every(isSaved)) event.preventDefault();
   for (const box of notes) {
@@ -29,15 +37,17 @@ form.addEventListener("htmx:beforeRequest", (event) => {
   }
 });
 
-form.addEventListener("htmx:afterRequest", ({ target, detail }) => {
+function sayNotSaved() {
+  const kept = document.getElementById("kept");
+  if (kept.textContent !== kept.dataset.lost) kept.textContent = kept.dataset.lost; // or it would be read out again
+  kept.classList.add("kept--lost");
+}
+
+form.addEventListener("htmx:error", ({ target }) => target === form && sayNotSaved());
+form.addEventListener("htmx:after:request", ({ target, detail: { ctx } }) => {
   if (target !== form) return;
-  const page = new DOMParser().parseFromString(detail.xhr.responseText, "text/html");
-  if (!detail.successful || !page.getElementById("minutes")) {
-    const kept = document.getElementById("kept");
-    if (kept.textContent !== kept.dataset.lost) kept.textContent = kept.dataset.lost; // or it would be read out again
-    kept.classList.add("kept--lost");
-    return;
-  }
+  const page = new DOMParser().parseFromString(ctx.text, "text/html");
+  if (ctx.response.status >= 400 || !page.getElementById("minutes")) return sayNotSaved();
   const whyNot = page.querySelector(".kept--not")?.textContent ?? "";
   const said = document.getElementById("why-not-kept");
   if (said.textContent !== whyNot) said.textContent = whyNot;

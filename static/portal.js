@@ -15,24 +15,56 @@ if (noted.user && noted.user !== user && !isTimedOut) {
 
 let waitingToLeave; // the timer of `waitForPresses`, below
 
-// What could not be saved in place: the page says how things are now. A form that is being filled in stays as it is, and
-// so does a page that has asked by itself.
-for (const failure of ["htmx:responseError", "htmx:sendError"]) {
-  document.addEventListener(failure, ({ target, detail }) => {
-    if (target === document.body) redrawn().classList.add("booking--lost"); // a reload tries to redraw it again
-    else if (target.closest("[data-one-pressed]") || !target.closest(".booking, #minutes, [hx-trigger=load]")) {
-      clearInterval(waitingToLeave);
-      remember({ hasFailed: detail.requestConfig.verb === "post" });
-      location.reload();
-    } else if (!target.matches("[hx-trigger=load]")) target.closest("[data-redraw]")?.classList.add("booking--stale");
+// htmx reads a form and finds the target when a request begins to wait its turn, and the answers before it may change
+// both. So they are looked up again as it goes out. Files are only sent with the form's own button.
+function bringUpToDate(event) {
+  const { ctx } = event.detail;
+  const { sourceElement: source, request } = ctx;
+  if (!source.isConnected) return event.preventDefault(); // a second press on what the first has replaced
+  if (!ctx.target.isConnected) ctx.target = document.getElementById(ctx.target.id) ?? ctx.target;
+  if (request.method !== "POST" || !request.form) return;
+  request.body = new URLSearchParams([...new FormData(request.form)].filter(([, value]) => !(value instanceof File)));
+  const button = source.matches("button") ? source : request.submitter;
+  if (button?.name) request.body.append(button.name, button.value);
+}
+document.addEventListener("htmx:before:request", bringUpToDate, { capture: true });
+
+// No part of an error page is shown. The setting `noSwap` would still let `hx-select-oob` take from it.
+document.addEventListener("htmx:before:swap", (event) => {
+  if (event.detail.ctx.response.status >= 400) event.preventDefault();
+});
+
+// Browsers break off requests when the page is left, which looks like a failure. A reload would then keep people here.
+let leftAt = -Infinity;
+for (const type of ["beforeunload", "pagehide", "submit", "click"]) { // iPhones have no "beforeunload"
+  addEventListener(type, ({ target, defaultPrevented }) => {
+    if (!defaultPrevented && (type !== "click" || target.closest("a:not([href^='#'])"))) leftAt = performance.now();
   });
 }
-document.addEventListener("htmx:beforeRequest", ({ target }) => {
-  if (!target.matches("[hx-trigger=load]")) target.closest("[data-redraw]")?.classList.remove("booking--stale");
+
+// What could not be saved in place: the page says how things are now. A form that is being filled in stays as it is, and
+// so does a page that has asked by itself.
+const asksByItself = (source) => source.matches("[hx-trigger=load]");
+for (const failure of ["htmx:response:error", "htmx:error"]) {
+  document.addEventListener(failure, ({ detail: { ctx } }) => {
+    const source = ctx?.sourceElement;
+    if (!source?.isConnected || asksByItself(source)) return;
+    if (source === document.body) redrawn().classList.add("booking--lost"); // a reload tries to redraw it again
+    else if (source.closest("[data-one-pressed]") || !source.closest(".booking, #minutes")) {
+      if (failure === "htmx:error" && performance.now() - leftAt < 1000) return;
+      clearInterval(waitingToLeave);
+      remember({ hasFailed: ctx.request.method === "POST" });
+      location.reload();
+    } else source.closest("[data-redraw]")?.classList.add("booking--stale");
+  });
+}
+document.addEventListener("htmx:before:request", ({ detail }) => {
+  const source = detail.ctx.sourceElement;
+  if (!asksByItself(source)) source.closest("[data-redraw]")?.classList.remove("booking--stale");
 });
 // Where the server asks for a reload, the top of the page says why.
-document.addEventListener("htmx:beforeOnLoad", ({ detail }) => {
-  if (detail.xhr.getResponseHeader("HX-Refresh")) history.scrollRestoration = "manual";
+document.addEventListener("htmx:before:response", ({ detail }) => {
+  if (detail.ctx.response.headers.has("HX-Refresh")) history.scrollRestoration = "manual";
 });
 if (noted.hasFailed) {
   remember();
@@ -82,8 +114,9 @@ function redraw(typed) {
   for (const [name, value] of typed) values.append(name, value);
   values.set("csrfmiddlewaretoken", redrawn().elements.csrfmiddlewaretoken.value);
   values.set("step", "edit");
-  const how = { values, target: "main", select: "main", swap: "outerHTML" };
-  htmx.ajax("POST", location.pathname + location.search, how).catch(() => {}); // the listener for failures says so
+  // The option `values` takes only one value for each name.
+  document.addEventListener("htmx:config:request", ({ detail }) => (detail.ctx.request.body = values), { once: true });
+  htmx.ajax("POST", location.pathname + location.search, { target: "main", select: "main", swap: "outerHTML" });
 }
 
 addEventListener("DOMContentLoaded", () => {
@@ -102,7 +135,12 @@ addEventListener("DOMContentLoaded", () => {
   addEventListener("hashchange", note);
   addEventListener("input", ({ target }) => (redrawn() || target.form?.elements.form_key) && note());
   if (!redrawn()) return;
-  addEventListener("htmx:afterSettle", ({ detail }) => detail.requestConfig.elt.matches("[hx-trigger=load]") || note());
+  addEventListener("htmx:after:swap", ({ detail }) => asksByItself(detail.ctx.sourceElement) || note());
+});
+
+// Back and a reload show what was last searched for. `hx-replace-url` needs htmx's own history, which is off.
+document.addEventListener("htmx:after:swap", ({ detail: { ctx } }) => {
+  if (ctx.sourceElement.matches("[data-sets-address]")) history.replaceState(history.state, "", ctx.response.raw.url);
 });
 
 // A file that the browser has lost is asked for until one is chosen.
@@ -111,9 +149,10 @@ document.addEventListener("input", ({ target }) => {
 });
 
 // A part that refreshes itself waits while someone chooses from one of its lists, has paused it or has gone (idle.js).
-document.addEventListener("htmx:beforeRequest", (event) => {
-  if (!event.target.matches("[hx-trigger^=every]")) return;
-  if (event.target.querySelector("select:focus") || document.querySelector("#paused:checked, [data-left-alone]")) {
+document.addEventListener("htmx:before:request", (event) => {
+  const source = event.detail.ctx.sourceElement;
+  if (!source.matches("[hx-trigger^=every]")) return;
+  if (source.querySelector("select:focus") || document.querySelector("#paused:checked, [data-left-alone]")) {
     event.preventDefault();
   }
 });
@@ -159,11 +198,16 @@ document.addEventListener("change", forgetSuggestedTimes, { capture: true });
 document.addEventListener("mousedown", (event) => event.target.closest(".send button") && event.preventDefault());
 
 // A preview that arrives just as its form is sent replaces the pressed button. Chrome then drops the form from its history.
-document.addEventListener("submit", ({ target }) => target === redrawn() && htmx.trigger(target, "htmx:abort"));
+document.addEventListener("submit", ({ target }) => {
+  if (target !== redrawn()) return;
+  for (const source of [target, ...target.querySelectorAll(".htmx-request")]) htmx.trigger(source, "htmx:abort");
+});
 
 // Screen readers would say the same warnings again after every change.
-document.addEventListener("htmx:oobBeforeSwap", ({ detail }) => {
-  if (detail.target.id === "warnings") detail.shouldSwap = detail.target.textContent !== detail.fragment.textContent;
+document.addEventListener("htmx:before:swap", ({ detail }) => {
+  for (const { target, fragment, swapSpec } of detail.tasks) {
+    if (target.id === "warnings" && target.textContent === fragment.textContent) swapSpec.style = "none";
+  }
 });
 
 // The account's menu would cover whatever gets the focus next.

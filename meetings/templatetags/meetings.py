@@ -17,8 +17,8 @@ from meetings.terms import closures
 register = template.Library()
 
 IN_PLACE = (
-    'hx-boost="true" hx-push-url="false" hx-target="#{0}" hx-select="#{0}" hx-select-oob="#coming,#reply,#dates" '
-    'hx-swap="outerHTML show:none"'
+    'hx-boost:inherited="true" hx-target:inherited="#{0}" hx-select:inherited="#{0}" '
+    'hx-select-oob:inherited="#coming,#reply,#dates" hx-swap:inherited="outerHTML show:none"'
 )
 """Lets htmx replace a question's card, and what else says who is coming, instead of the page."""
 

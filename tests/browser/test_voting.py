@@ -77,7 +77,7 @@ def test_other_peoples_votes_arrive_unless_that_is_paused_or_nobody_is_there(cas
     request, _ = money.request(), money.sits(cast.organiser, cast.brook_lane)
     sign_in_page(page, cast.of_cluster.chair).clock.install()
     page.goto(request.get_absolute_url())
-    page.evaluate("asked = 0; addEventListener('htmx:beforeSend', () => asked++)")
+    page.evaluate("asked = 0; addEventListener('htmx:before:request', (event) => event.defaultPrevented || asked++)")
 
     page.get_by_label("Pause the updates").check()
     page.clock.run_for("00:30")

@@ -291,7 +291,7 @@ def test_replies_do_not_go_to_someone_who_asked_and_left(cast, draft, times, ema
 
 def test_an_answer_to_a_poll_that_has_just_closed_says_why_in_place(cast, poll, sign_in):
     client, url = sign_in(cast.member), page("answer_poll", poll)
-    assert 'hx-select="#dates > *"' in text(client.get(url))
+    assert 'hx-select:inherited="#dates > *"' in text(client.get(url))
     actions.choose(poll.dates.offered()[1], by=cast.organiser)
     sent = {"date": poll.dates.offered()[0].pk, "answer": "no"}
     shown = client.post(url, sent, headers={"HX-Request": "true", "HX-Boosted": "true"}, follow=True)
