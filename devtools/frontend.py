@@ -44,6 +44,7 @@ ICONS = NODE_MODULES / "lucide-static" / "icons"
 TEMPLATE_TAG = re.compile("{%.*?%}")
 QUOTED = re.compile('"([a-z0-9-]+)"')
 SOURCE_MAP = re.compile(rb"^//# sourceMappingURL=.*$", re.MULTILINE)
+COMMENT_LINE = re.compile(rb"^ *// .*$", re.MULTILINE)
 # Node is the system's or, on machines with none or an old one, our own.
 PATH = f"{HOME / NODE / 'bin'}{os.pathsep}{os.environ.get('PATH', os.defpath)}"
 
@@ -91,7 +92,10 @@ def build():
     for source, target in {**ours, **{CHECKOUT / source: target for source, target in COPIES.items()}}.items():
         (fresh / target).parent.mkdir(parents=True, exist_ok=True)
         # The hashing storage would look for the source map, which isn't served.
-        (fresh / target).write_bytes(SOURCE_MAP.sub(b"", source.read_bytes()))
+        content = SOURCE_MAP.sub(b"", source.read_bytes())
+        if source in ours and source.suffix == ".js":  # Comments would be a quarter of the download.
+            content = COMMENT_LINE.sub(b"", content)
+        (fresh / target).write_bytes(content)
     add_icons(fresh / "icons.svg", icons)
     shutil.rmtree(BUILT, ignore_errors=True)
     fresh.rename(BUILT)
