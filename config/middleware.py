@@ -3,7 +3,7 @@
 from django.conf import settings
 from django.contrib.auth.middleware import LoginRequiredMiddleware
 from django.core.exceptions import MiddlewareNotUsed
-from django.http import Http404
+from django.http import Http404, HttpResponseForbidden
 from django.urls import Resolver404, resolve
 from django.views.defaults import page_not_found
 
@@ -55,9 +55,11 @@ class KeepPrivate:
 
 class AskToSignIn(LoginRequiredMiddleware):
     """Django's; but where a form was sent after the session had ended, signing in would lose what was typed, so it is
-    shown first."""
+    shown first. htmx is refused, because it would look for its part of the page in the page for signing in."""
 
     def handle_no_permission(self, request, view_func):
+        if request.htmx:
+            return HttpResponseForbidden()
         return signed_out_page(request) or super().handle_no_permission(request, view_func)
 
 

@@ -101,6 +101,27 @@ def test_notes_that_are_turned_away_stay_and_are_said_not_to_be_saved(minutes_pa
     expect(note).to_have_value("The gate is shut.")
 
 
+def test_an_answer_after_the_session_has_ended_leads_to_signing_in_and_back(page, sign_in_page, cast):
+    day = str(timezone.localdate() + timedelta(30))
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day=day)
+    sign_in_page(page, cast.member).goto(meeting.get_absolute_url())
+    page.context.clear_cookies(name="session")
+
+    stay_and_click(page.locator("[name=answer][value=coming]").first)
+
+    expect(page.get_by_role("heading", level=1)).to_have_text("Sign in")
+    assert page.url.endswith(f"?next={meeting.get_absolute_url()}")
+
+
+def test_a_part_does_not_vanish_when_it_finds_the_session_ended(page, sign_in_page, cast):
+    sign_in_page(page, cast.member).goto(reverse("search"))
+    page.context.clear_cookies(name="session")
+
+    page.locator("#id_q").fill("Moss")
+
+    expect(page.get_by_role("heading", level=1)).to_have_text("Sign in")
+
+
 def test_back_leads_to_what_was_last_searched_for(page, sign_in_page, cast):
     sign_in_page(page, cast.member).goto(reverse("search"))
     page.locator("#id_q").fill("Moss")
