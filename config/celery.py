@@ -6,7 +6,7 @@ from celery import Celery
 from celery.schedules import crontab
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "config.settings")
-# Django's checks ask the database, and a worker must start while that is away. `migrate` has run them.
+# A worker must start while the database is away, so it skips Django's checks. `migrate` runs them.
 os.environ.setdefault("CELERY_SKIP_CHECKS", "true")
 
 app = Celery("portal")

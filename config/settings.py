@@ -2,7 +2,7 @@
 
 import tomllib
 from datetime import timedelta
-from email.utils import formataddr
+from email.utils import formataddr, parseaddr
 from pathlib import Path
 from urllib.parse import urljoin
 
@@ -132,6 +132,7 @@ TEMPLATES = [
 FORM_RENDERER = "common.renderer.GovukRenderer"
 CRISPY_ALLOWED_TEMPLATE_PACKS = ["govuk"]
 CRISPY_TEMPLATE_PACK = "govuk"
+URLIZE_ASSUME_HTTPS = True
 
 # --- the database, the broker and the cache -------------------------------------------------------
 
@@ -228,7 +229,8 @@ USE_TZ = True
 # --- emails ----------------------------------------------------------------------------------------
 
 DEFAULT_FROM_EMAIL = env.str("DEFAULT_FROM_EMAIL", default=formataddr((PORTAL_NAME, "portal@localhost")))
-SERVER_EMAIL = DEFAULT_FROM_EMAIL
+# A name with a full stop, such as St. Helens, needs quotation marks.
+SERVER_EMAIL = DEFAULT_FROM_EMAIL = formataddr(parseaddr(DEFAULT_FROM_EMAIL))
 INBOX_FOLDER = BASE_DIR / ".local" / "inbox"
 # How django-anymail sends through a provider's own interface, if EMAIL_BACKEND names it. What a provider can't take,
 # such as an invitation's calendar beside the text, is left out: it's attached as a file too.

@@ -25,7 +25,8 @@ CHECKOUT_ID = hashlib.sha256(str(CHECKOUT).encode()).hexdigest()[:12]
 HOME = Path("/var/lib") / f"portal-{CHECKOUT_ID}" if os.getuid() == 0 else LOCAL / "services"
 
 # Debian has no such Python, so a server gets its own. Releases share it, and the portal's account can read it.
-SERVER_PYTHON = Path("/opt/portal/python-3.15.1")
+# Raise the last number to install the same Python afresh, with the latest OpenSSL.
+SERVER_PYTHON = Path("/opt/portal/python-3.15.1-1")
 CERTIFICATES = Path("/etc/ssl/certs/ca-certificates.crt")
 POSTGRESQL, VALKEY, NODE = "postgresql-18.6", "valkey-server-9.1.0", "nodejs-26.10.0"
 
@@ -91,16 +92,18 @@ def build_front_end():
 def install_server_python():
     """Install SERVER_PYTHON from conda-forge, with the help of the system's older one, and return its path."""
     if not (SERVER_PYTHON / "installed").exists():
-        failure = f"{SERVER_PYTHON.name} could not be installed: see above."
-        print(f"Installing {SERVER_PYTHON.name} from conda-forge.", flush=True)
+        name = SERVER_PYTHON.name.rpartition("-")[0]
+        failure = f"{name} could not be installed: see above."
+        print(f"Installing {name} from conda-forge.", flush=True)
+        # Only this package with its hashes: the others may not exist for the older Python.
         rattler = re.search(r"py-rattler==.*(\n +.*)*", (CHECKOUT / "requirements-local.txt").read_text())[0]
         with tempfile.TemporaryDirectory(dir=LOCAL) as folder:
             helper, needed = Path(folder) / "bin" / "python", Path(folder) / "requirements.txt"
             needed.write_text(rattler)
             run([sys.executable, "-m", "venv", folder], failure)
             run([helper, "-m", "pip", *PIP_INSTALL, "-r", needed], failure)
-            run([helper, "-m", "devtools.conda", SERVER_PYTHON.name, SERVER_PYTHON], failure)
-        # It trusts whom the server trusts, such as the council's own certificate authority.
+            run([helper, "-m", "devtools.conda", name, SERVER_PYTHON], failure)
+        # Use the server's certificate authorities, which may include the council's own.
         (SERVER_PYTHON / "ssl" / "cert.pem").unlink(missing_ok=True)
         (SERVER_PYTHON / "ssl" / "cert.pem").symlink_to(CERTIFICATES)
         (SERVER_PYTHON / "installed").touch()

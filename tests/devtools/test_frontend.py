@@ -12,8 +12,8 @@ from devtools import frontend
 from devtools.install import CHECKOUT
 
 STATIC_TAG = re.compile(r"""\{% static ['"]([^'"]+)['"]""")
-AS_SERVED = 9
-"""How hard WhiteNoise compresses."""
+GZIP_LEVEL = 9
+"""WhiteNoise's."""
 
 
 @pytest.fixture(scope="module")
@@ -53,8 +53,8 @@ def test_what_templates_name_is_served_under_a_hashed_name(built, settings):
 def test_styles_and_scripts_of_every_page_stay_small(built):
     files = ["portal.css", "portal.js", "idle.js", "supported.js", "govuk-frontend.js"]
 
-    assert sum(len(gzip.compress((built / name).read_bytes(), AS_SERVED)) for name in files) < 35_000
-    assert sum(len(gzip.compress(file.read_bytes(), AS_SERVED)) for file in built.glob("*.*s")) < 60_000
+    assert sum(len(gzip.compress((built / name).read_bytes(), GZIP_LEVEL)) for name in files) < 35_000
+    assert sum(len(gzip.compress(file.read_bytes(), GZIP_LEVEL)) for file in built.glob("*.*s")) < 60_000
 
 
 def test_styles_ask_for_no_file_that_is_not_there(built):

@@ -74,7 +74,7 @@ def test_an_old_node_will_not_do(release, will_do, tmp_path, monkeypatch):
 
 
 @pytest.mark.trial
-def test_a_servers_own_python_installs_the_portals_which_trusts_whom_the_server_trusts(tmp_path):
+def test_a_server_gets_a_python_that_uses_its_certificate_authorities(tmp_path):
     folder = tmp_path / install.SERVER_PYTHON.name
     program = f"from devtools import install as i; i.SERVER_PYTHON = i.Path('{folder}'); i.install_server_python()"
     subprocess.run([shutil.which("python3", path=os.defpath), "-c", program], cwd=CHECKOUT, check=True)
@@ -82,5 +82,5 @@ def test_a_servers_own_python_installs_the_portals_which_trusts_whom_the_server_
     ask = "import platform, ssl; print(platform.python_version(), ssl.get_default_verify_paths().cafile)"
     version, trusted = subprocess.check_output([folder / "bin" / "python3", "-c", ask], env={}, text=True).split()
 
-    assert f"python-{version}" == folder.name
+    assert folder.name.startswith(f"python-{version}-")
     assert Path(trusted).resolve() == install.CERTIFICATES.resolve()

@@ -53,6 +53,14 @@ def test_a_user_without_a_password_signs_in_with_a_token(exchange, no_earlier_at
     assert [email["To"] for email in script.taken] == ["it@council.example"]
 
 
+@pytest.mark.parametrize("name", ["St. Helens Schools", '"St. Helens, North"', "Ysgolion Môn"])
+def test_the_senders_name_arrives_as_it_was_typed(name, exchange, no_earlier_attempts):
+    script, environment = exchange
+
+    assert send_test_email(**environment, DEFAULT_FROM_EMAIL=f"{name} <portal@council.example>").stderr == ""
+    assert script.taken[0]["From"].addresses[0].display_name == name.strip('"')
+
+
 @pytest.fixture
 def provider():
     """A provider's own interface, as Postmark's is: the readers it was asked for, and the settings that lead there."""
