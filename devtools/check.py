@@ -9,7 +9,7 @@ from devtools.install import CHECKOUT, VENV
 from devtools.services import Services
 from devtools.vulnerabilities import SKIPPED
 
-# What `check --deploy` looks at: a real installation's settings, at addresses where nothing listens.
+# A real installation's settings, at addresses where nothing listens. `main` adds a database for Django's checks.
 INSTALLATION = {
     "DEBUG": "false",
     "SECRET_KEY": "h7Qk2vTz9mXc4LpR8sWdB3nYf6JgE1aUoK5tVxZiMwNqCrHbSyDuAeGj0PlF",  # pragma: allowlist secret

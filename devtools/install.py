@@ -24,8 +24,8 @@ CHECKOUT_ID = hashlib.sha256(str(CHECKOUT).encode()).hexdigest()[:12]
 # checkout below /root.
 HOME = Path("/var/lib") / f"portal-{CHECKOUT_ID}" if os.getuid() == 0 else LOCAL / "services"
 
-# Debian has no such Python, so a server gets its own. Releases share it, and the portal's account can read it.
-# Raise the last number to install the same Python afresh, with the latest OpenSSL.
+# Debian 12 has no Python 3.15, so a server gets its own. Releases share it, and the portal's account can read it.
+# Raise the number after the last hyphen to install the same Python afresh, with the latest OpenSSL.
 SERVER_PYTHON = Path("/opt/portal/python-3.15.1-1")
 CERTIFICATES = Path("/etc/ssl/certs/ca-certificates.crt")
 POSTGRESQL, VALKEY, NODE = "postgresql-18.6", "valkey-server-9.1.0", "nodejs-26.10.0"

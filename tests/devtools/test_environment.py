@@ -95,21 +95,30 @@ def test_a_trial_database_that_older_migrations_made_is_removed(monkeypatch, cap
     services.remove()
 
 
-def test_a_real_installation_starts_without_its_database_and_never_imports_these_tools():
+def test_a_real_installation_never_imports_these_tools():
     program = """
 import json, runpy, sys
 import config.wsgi, config.celery, config.urls
 config.celery.app.loader.import_default_modules()
-sys.argv = ["manage.py", "check", "--tag", "urls"]
+sys.argv = ["manage.py", "check"]
 runpy.run_path("manage.py", run_name="__main__")
 print(json.dumps(sorted(name for name in sys.modules if name.partition(".")[0] in {"devtools", "bench", "tests"})))
 """
     environment = {**os.environ, **INSTALLATION, "DJANGO_SETTINGS_MODULE": "config.settings"}
+    environment["DATABASE_URL"] = os.environ["DATABASE_URL"]  # Django's checks ask it
     run = [sys.executable, "-c", program]
     done = subprocess.run(run, cwd=CHECKOUT, env=environment, capture_output=True, text=True)
 
     assert done.returncode == 0, done.stderr
     assert json.loads(done.stdout.splitlines()[-1]) == []
+
+
+def test_web_and_workers_start_while_the_database_is_away():
+    program = "import config.wsgi, config.celery, config.urls; config.celery.app.loader.import_default_modules()"
+    environment = {**os.environ, **INSTALLATION, "DJANGO_SETTINGS_MODULE": "config.settings"}
+    environment.pop("CELERY_SKIP_CHECKS", None)  # set when this process imported config.celery
+
+    subprocess.run([sys.executable, "-c", program], cwd=CHECKOUT, env=environment, check=True)
 
 
 def test_the_demo_is_refused_in_production(settings):

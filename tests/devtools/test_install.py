@@ -51,7 +51,7 @@ def test_every_file_asks_for_the_same_python():
     assert f"--python-version {version} " in (CHECKOUT / "Makefile").read_text()
 
 
-def test_an_environment_of_another_python_is_made_anew_and_ones_own_is_kept(tmp_path, monkeypatch):
+def test_the_environment_is_made_anew_only_when_python_has_changed(tmp_path, monkeypatch):
     monkeypatch.setattr(install, "VENV", tmp_path)
     monkeypatch.setattr(install, "PYTHON", tmp_path / "bin" / "python")
     install.PYTHON.parent.mkdir()
