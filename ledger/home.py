@@ -52,11 +52,12 @@ def _to_agree(user):
     for share in shares.only(*fields, *school_names("school"))[:AT_MOST]:
         invoice, cost = share.invoice, cost_of(share)
         text = f"Agree to spend {pounds(cost)}?"
+        detail = f"{possessive(share.school.short_name)} share of {invoice}"
         if share.pays_more_than_its_share:
             text = f"Agree to pay or credit {pounds(share.asked_pence)}?"
+            detail = f"From {share.school.short_name}, for {invoice}"
         elif invoice.corrects_id:
             text = f"Agree to spend {pounds(cost)} more?" if cost > 0 else "Agree a correction?"
-        detail = f"{possessive(share.school.short_name)} share of {invoice}"
         yield ToDo(text, detail, "Reply", invoice.get_absolute_url(), invoice.answer_by, invoice.group, label=detail)
 
 

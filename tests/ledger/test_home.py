@@ -51,7 +51,8 @@ def test_a_correction_is_not_taken_for_a_whole_share(seven, total, own_part, ask
     correction = correct(invoice, totals=(total, 0), parts=parts, reason="Misprint", by=seven.organiser)
     actions.ask(correction, by=seven.organiser, answer_by=date(2099, 7, 1))
 
-    assert question in dict(waiting(seven.heads[asked]))
+    detail = dict(waiting(seven.heads[asked]))[question]
+    assert detail == (f"School 102’s share of {correction}" if asked == 1 else f"From School 103, for {correction}")
 
 
 def test_a_correction_that_costs_a_school_nothing_names_no_sum(seven):

@@ -451,6 +451,17 @@ def test_what_a_school_has_paid_the_supplier_is_not_still_owed(seven, sign_in):
     assert "£100.00 to pay or credit if" in words(sign_in(seven.heads[2]).get(leaving))
 
 
+def test_a_school_that_leaves_owes_nothing_for_vat_that_it_is_not_charged(seven, sign_in):
+    invoice = seven.issued(vat_pence=0)
+    change = add(invoice, totals=(125_000, 25_000), parts=seven.parts, reason="VAT", by=seven.organiser)
+
+    leaving = reverse("leave_group", args=[seven.cluster.memberships.get(school=seven.schools[1]).pk])
+
+    shown = words(sign_in(seven.heads[1]).get(leaving))
+    assert f"Nothing for {change}" in shown
+    assert "£0.00" not in shown
+
+
 def test_whoever_cancels_a_correction_reads_what_was_paid_for_it(seven, sign_in, invoice):
     change = seven.issued(
         correct(invoice, totals=(1600_00, 320_00), parts=seven.parts, reason="Dearer", by=seven.organiser)
