@@ -212,6 +212,8 @@ def _refuse_what_runs(packed, reader, ending=""):
     names = {part.filename.lower() for part in parts}
     if len(names) < len(parts) or len(parts) > MOST_PARTS or sum(part.file_size for part in parts) > MOST_UNPACKED:
         raise zipfile.BadZipFile("Two parts have one name, or they are too many or unpack to too much")
+    if any(part.filename != part.orig_filename for part in parts):
+        raise zipfile.BadZipFile("A part has a second name. Python goes by that one, and other programs may not")
     for part in parts:
         name = part.filename.lower()
         with packed.open(part) as content:

@@ -2,6 +2,7 @@
 elsewhere when someone opens it."""
 
 import io
+import struct
 import zipfile
 import zlib
 from unittest.mock import Mock
@@ -313,6 +314,18 @@ def test_a_part_whose_compression_has_no_limit_is_refused():
 
     with pytest.raises(ValidationError, match="is not a DOCX file"):
         checked("minutes.docx", content.getvalue())
+
+
+def test_a_part_cannot_escape_the_check_under_a_second_name():
+    part, second = zipfile.ZipInfo("xl/_rels/workbook.xml.rels"), b"xl/notes.txt"
+    unicode_path = struct.pack("<BL", 1, zlib.crc32(part.filename.encode())) + second
+    part.extra = struct.pack("<HH", 0x7075, len(unicode_path)) + unicode_path
+    content = io.BytesIO(package({"xl/workbook.xml": "<x/>"}))
+    with zipfile.ZipFile(content, "a") as file:
+        file.writestr(part, f"<Relationships>{relation('externalLink', 'https://evil.example/a')}</Relationships>")
+
+    with pytest.raises(ValidationError, match="is not a XLSX file"):
+        checked("sums.xlsx", content.getvalue())
 
 
 def test_a_part_cannot_escape_the_check_by_using_up_its_memory():
