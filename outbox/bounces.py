@@ -45,7 +45,9 @@ def read(content):
 def _what_went_wrong(email, parts):
     """(what the mail server says, whether it has given up). Not every one sends the standard report."""
     if status := parts.get("message/delivery-status"):
-        return status.as_bytes(), bool(FAILED.search(status.as_bytes()))
+        # Python would refuse to write a line with some control characters. This one is only searched, not sent.
+        said = status.as_bytes(policy=status.policy.clone(verify_generated_headers=False))
+        return said, bool(FAILED.search(said))
     said = COPY_BEGINS.split(_bytes_of(parts.get("text/plain")))[0]
     is_from_server = re.search("(postmaster|mailer-daemon)@", str(email["From"]), re.I)
     return said, "X-Failed-Recipients" in email or bool(is_from_server and REFUSED.search(said))

@@ -75,6 +75,13 @@ def test_a_bounce_is_not_counted_once_the_same_has_gone_to_a_new_address(sent):
     assert Email.objects.delivery() == {"sent": 1}
 
 
+def test_a_report_is_read_though_it_quotes_a_control_character(sent):
+    replies.take(REPORT.format(email=sent, action="failed\nDiagnostic-Code: smtp; 550 No\fsuch user").encode())
+
+    sent.refresh_from_db()
+    assert sent.state == Email.State.FAILED
+
+
 def test_an_email_that_is_only_late_still_counts_as_sent(sent):
     replies.take(REPORT.format(email=sent, action="delayed").encode())
 
