@@ -1,23 +1,16 @@
 # The portal in containers: deploy/README.md says how. A proxy with a certificate stands before port 8000.
+# Debian 12's podman-compose ignores profiles and the conditions of depends_on, so nothing here relies on them.
 x-portal: &portal
   image: portal
-  build: {context: .., dockerfile: deploy/Containerfile}
-  restart: unless-stopped
+  # After a reboot, podman starts only those that say "always".
+  restart: always
   env_file: portal.env
   environment: &settings
-    DATABASE_URL: postgres://portal:${PORTAL_PASSWORD:?}@database/portal
+    DATABASE_URL: postgres://portal:${PORTAL_PASSWORD:?Put it in .env}@database/portal
     REDIS_URL: redis://broker:6379/0
     MEDIA_ROOT: /var/lib/portal/media
   volumes: ["files:/var/lib/portal"]
-  depends_on:
-    migrate: {condition: service_completed_successfully}
-
-x-owner: &owner
-  <<: *portal
-  restart: "no"
-  environment:
-    <<: *settings
-    DATABASE_URL: postgres://portal_owner:${OWNER_PASSWORD:?}@database/portal
+  depends_on: [database, broker]
 
 services:
   web:
@@ -32,38 +25,33 @@ services:
     <<: *portal
     command: celery --app config beat --loglevel INFO --pidfile= --schedule /var/lib/portal/beat-schedule
 
-  migrate:
-    <<: *owner
-    command: sh -c "python manage.py migrate --no-input && python manage.py grant portal"
-    depends_on:
-      database: {condition: service_healthy}
-  backup:
-    <<: *owner
-    profiles: [backup]
+  # Runs a command of manage.py as the owner of the tables: podman-compose run --rm --no-deps owner migrate
+  owner:
+    <<: *portal
+    restart: "no"
     user: root
-    command: python manage.py backup /var/backups/portal
+    entrypoint: [sh, deploy/owner.sh]
+    command: [check]
+    environment:
+      <<: *settings
+      DATABASE_URL: postgres://portal_owner:${OWNER_PASSWORD:?Put it in .env}@database/portal
     volumes: ["files:/var/lib/portal", "./backups:/var/backups/portal"]
-  retention:
-    <<: *owner
-    profiles: [retention]
-    command: python manage.py retention --apply
 
   database:
     # The version of the client in the image, which writes the backups.
     image: docker.io/library/postgres:15
-    restart: unless-stopped
+    restart: always
     environment:
       POSTGRES_USER: portal_owner
-      POSTGRES_PASSWORD: ${OWNER_PASSWORD:?}
+      POSTGRES_PASSWORD: ${OWNER_PASSWORD:?Put it in .env}
       POSTGRES_DB: portal
-      PORTAL_PASSWORD: ${PORTAL_PASSWORD:?}
+      PORTAL_PASSWORD: ${PORTAL_PASSWORD:?Put it in .env}
     volumes:
       - database:/var/lib/postgresql/data
       - ./accounts.sh:/docker-entrypoint-initdb.d/accounts.sh:ro
-    healthcheck: {test: pg_isready --username portal_owner --dbname portal, interval: 2s, retries: 60}
   broker:
     image: docker.io/valkey/valkey:8
-    restart: unless-stopped
+    restart: always
     command: valkey-server --appendonly yes
     volumes: ["broker:/data"]
 

@@ -26,6 +26,12 @@ def test_an_image_holds_neither_settings_nor_backups():
     assert {"deploy/.env", "deploy/portal.env", "deploy/backups"} <= {*left_out}
 
 
+@pytest.mark.parametrize("feature", ["profiles:", "condition:", ":?}", "unless-stopped"])
+def test_the_containers_need_nothing_that_podman_in_debian_12_ignores(feature):
+    """It would start every job at once, take the name of a password for the password, and stay down after a reboot."""
+    assert feature not in (settings.BASE_DIR / "deploy" / "compose.yaml").read_text()
+
+
 def test_after_a_release_from_a_file_the_next_one_is_asked_for_as_a_file(portal, tmp_path, monkeypatch):
     for name in ("RELEASES", "CURRENT", "PREVIOUS"):
         monkeypatch.setattr(portal, name, tmp_path / name)
