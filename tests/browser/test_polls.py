@@ -121,3 +121,30 @@ def test_two_quick_presses_on_a_slow_line_both_show(open_page, sign_in_page, cas
     for number, said in enumerate(["1 date left", "Moss Bank has answered every date"]):
         held[number].continue_()
         expect(page.get_by_text(said)).to_be_visible()
+
+
+def test_the_last_of_quick_presses_on_one_date_counts(open_page, sign_in_page, cast, poll):
+    page = sign_in_page(open_page(PHONE), cast.member)
+    page.goto(reverse("meetings:answer_poll", args=[poll.pk]))
+    held, answers = hold_back(page, 1), page.locator(".slot").first.get_by_role("button")
+    for answer in answers.all():
+        stay_and_click(answer)
+
+    held[0].continue_()
+
+    expect(answers.last).to_have_attribute("aria-pressed", "true")
+    assert PollAnswer.objects.get().choice == PollAnswer.Choice.NO
+
+
+def test_a_press_that_gets_lost_after_another_was_saved_is_not_dropped_in_silence(open_page, sign_in_page, cast, poll):
+    page = sign_in_page(open_page(PHONE), cast.member)
+    page.goto(reverse("meetings:answer_poll", args=[poll.pk]))
+    held = hold_back(page, 2)
+    for date in poll.dates.offered():
+        stay_and_click(page.locator(f"#date-{date.pk}-yes"))
+    held[0].continue_()
+    expect(page.get_by_text("1 date left")).to_be_visible()
+
+    held[1].abort()
+
+    expect(page.get_by_text("may not have reached us")).to_be_visible()
