@@ -52,12 +52,12 @@ def sign_out(page):
     press(page, "Sign out", exact=True)
 
 
-def hold_back(page, number):
+def hold_back(page, number, *, method="POST"):
     """The next `number` presses on `page` stay on their way, as on a slow line, until `.continue_()`."""
     held = []
 
     def hold(route):
-        if route.request.method == "POST" and len(held) < number:
+        if route.request.method == method and len(held) < number:
             held.append(route)
         else:
             route.continue_()

@@ -188,11 +188,17 @@ def test_all_dates_suit_with_one_press_on_the_home_page(page, sign_in_page, cast
     expect(suit).to_be_focused()
 
 
-def test_the_button_that_books_follows_the_school_that_is_chosen(page, sign_in_page, cast):
+@pytest.fixture
+def minibus(page, sign_in_page, cast):
+    """Its page is open for someone who works at two schools."""
     minibus = Resource.objects.create(owner=cast.brook_lane, kind="vehicle", name="Minibus", offered_by=cast.lender)
     minibus.shared_with.add(cast.cluster)
     factories.post(cast.sbm, cast.brook_lane, Job.SBM)
     sign_in_page(page, cast.sbm).goto(f"{minibus.get_absolute_url()}?week={a_tuesday()}")
+    return minibus
+
+
+def test_the_button_that_books_follows_the_school_that_is_chosen(page, cast, minibus):
     tick(page, a_tuesday(), "10am")
     expect(page.locator("#sum")).to_contain_text("10am")
 
@@ -204,6 +210,34 @@ def test_the_button_that_books_follows_the_school_that_is_chosen(page, sign_in_p
     page.get_by_label("What is it for?").fill("Year 5 gala")
     press(page, "Book it")
     assert minibus.bookings.get().school == cast.brook_lane
+
+
+def test_a_time_ticked_just_after_the_school_was_chosen_shows_beside_the_button(page, cast, minibus):
+    page.locator("#school select").select_option(str(cast.moss_bank.pk))
+    expect(page.locator("#send button")).to_have_text("Ask Brook Lane")
+    held = hold_back(page, 2, method="GET")
+    page.locator("#school select").select_option(str(cast.brook_lane.pk))
+    tick(page, a_tuesday(), "10am")
+
+    for route in held:
+        route.continue_()
+        expect(page.locator("#school.htmx-request")).to_have_count(0)
+
+    expect(page.locator("#sum")).to_contain_text("10am")
+    expect(page.locator("#send button")).to_have_text("Book it")
+
+
+def test_a_time_ticked_just_before_the_week_was_changed_does_not_show(page, minibus):
+    week = page.locator("#which-week").inner_text()
+    held = hold_back(page, 1, method="GET")
+    tick(page, a_tuesday(), "10am")
+    stay_and_click(page.locator("#week-after"))
+    expect(page.locator("#which-week")).not_to_have_text(week)
+
+    held[0].continue_()
+    page.wait_for_timeout(1000)  # for an answer that mustn't come
+
+    expect(page.locator("#sum")).to_have_text("Choose a time that is free")
 
 
 def test_the_page_of_an_import_follows_it_to_its_end(page, sign_in_page, cast):
