@@ -51,9 +51,11 @@ for (const failure of ["htmx:response:error", "htmx:error"]) {
     if (!source?.isConnected || asksByItself(source)) return;
     if (source === document.body) redrawn().classList.add("booking--lost"); // a reload tries to redraw it again
     else if (source.closest("[data-one-pressed]") || !source.closest(".booking, #minutes")) {
-      if (failure === "htmx:error" && performance.now() - leftAt < 1000) return;
+      // At Back, Safari breaks off requests before `leftAt` is set. So only what was to be saved is worth a reload.
+      if (failure === "htmx:error" && (ctx.request.method === "GET" || performance.now() - leftAt < 1000)) return;
       clearInterval(waitingToLeave);
-      remember({ hasFailed: ctx.request.method === "POST" });
+      noteLastKeys();
+      remember({ ...history.state, hasFailed: ctx.request.method === "POST" });
       location.reload();
     } else source.closest("[data-redraw]")?.classList.add("booking--stale");
   });
@@ -99,6 +101,7 @@ function fillIn(entered) {
 }
 
 function note() {
+  waitingToNote = clearTimeout(waitingToNote);
   const form = redrawn();
   form?.setAttribute("autocomplete", "off");
   form?.classList.remove("booking--lost");
@@ -108,6 +111,16 @@ function note() {
   const entered = user && changedBoxes().map((box) => [box.id, isTick(box) ? box.checked : box.value]);
   remember({ visit: visitKey()?.value, typed, entered });
 }
+
+// Safari refuses more than 100 notes in 30 seconds. So keys are noted twice a second, and before the page is left.
+let waitingToNote;
+function noteInput({ target, inputType }) {
+  if (!redrawn() && !target.form?.elements.form_key) return;
+  if (inputType) waitingToNote ||= setTimeout(note, 500);
+  else note();
+}
+const noteLastKeys = () => waitingToNote && note();
+for (const type of ["beforeunload", "submit", "click"]) addEventListener(type, noteLastKeys);
 
 function redraw(typed) {
   const values = new FormData();
@@ -133,7 +146,7 @@ addEventListener("DOMContentLoaded", () => {
   else remember({ visit: visitKey()?.value, entered: fillsIn && noted.entered });
   if (history.state.entered) addEventListener("pageshow", () => fillIn(history.state.entered), { once: true });
   addEventListener("hashchange", note);
-  addEventListener("input", ({ target }) => (redrawn() || target.form?.elements.form_key) && note());
+  addEventListener("input", noteInput);
   if (!redrawn()) return;
   addEventListener("htmx:after:swap", ({ detail }) => asksByItself(detail.ctx.sourceElement) || note());
 });

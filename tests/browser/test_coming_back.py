@@ -208,6 +208,7 @@ def test_the_history_keeps_nothing_that_a_visitor_types_and_no_password(page, si
         page.goto(reverse("clusters:contact", args=[cast.cluster.slug]))
         page.locator("main textarea").evaluate("(box, said) => (box.autocomplete = said)", autocomplete)
         page.locator("main textarea").fill("purple otter")
+        stay_and_click(page.locator("h1"))  # what was typed last is noted now
         return "purple otter" in page.evaluate("JSON.stringify(history.state)")
 
     assert not noted_after_typing("on")

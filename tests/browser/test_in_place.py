@@ -136,20 +136,53 @@ def test_back_leads_to_what_was_last_searched_for(page, sign_in_page, cast):
 
 def test_a_request_that_breaks_off_as_the_page_is_left_does_not_keep_people_there(page, sign_in_page, cast):
     """Firefox and Safari break it off at once, and Chromium is made to."""
-    sign_in_page(page, cast.member).goto(reverse("search"))
+    poll = factories.poll(cast.cluster, cast.organiser, *(str(timezone.localdate() + timedelta(n)) for n in (30, 31)))
+    sign_in_page(page, cast.member).goto(reverse("meetings:answer_poll", args=[poll.pk]))
     page.evaluate("""() => {
         window.fetch = () => new Promise((_, reject) => {
             window.isAsking = true;
             addEventListener("beforeunload", () => setTimeout(() => reject(new TypeError("Load failed"))));
         });
     }""")
-    page.locator("#id_q").fill("Moss")
+    page.evaluate("window.isAsking = false")
+    stay_and_click(page.get_by_role("button", name="Yes").first)
     page.wait_for_function("() => window.isAsking")
 
     with page.expect_event("load"):
         stay_and_click(page.locator("footer").get_by_role("link", name="Privacy"))
 
     assert page.url.endswith(reverse("privacy"))
+
+
+def test_a_search_that_breaks_off_does_not_reload_the_page(page, sign_in_page, cast):
+    """Safari breaks it off at Back, before any event says that the page is being left. A reload would undo Back."""
+    sign_in_page(page, cast.member).goto(reverse("search"))
+    page.evaluate("window.isTheSamePage = true")
+    page.route("**/search/?*", lambda route: route.abort(), times=1)
+    with page.expect_event("requestfailed"):
+        page.locator("#id_q").fill("Mos")
+
+    page.locator("#id_q").fill("Moss")
+
+    expect(page.locator("#found")).to_contain_text("Moss Bank")
+    assert page.evaluate("window.isTheSamePage")
+
+
+def test_fast_typing_is_noted_for_back_less_often_than_safari_allows(page, sign_in_page, cast):
+    """It refuses more than 100 changes to the history in 30 seconds, or in 10 in newer versions."""
+    sign_in_page(page, cast.organiser).goto(reverse("book_meeting", args=[cast.cluster.slug]))
+    page.evaluate("""() => {
+        let left = 100;
+        const replaceState = history.replaceState.bind(history);
+        history.replaceState = (...given) => left-- > 0 && replaceState(...given);
+    }""")
+    agenda = "Parking at the school gate. " * 5
+
+    page.get_by_label("Agenda").press_sequentially(agenda)
+    page.goto("/")
+    page.go_back()
+
+    expect(page.get_by_label("Agenda")).to_have_value(agenda)
 
 
 def test_enter_updates_the_sums_of_a_request_for_money(page, sign_in_page, cast):

@@ -72,6 +72,20 @@ def test_a_vote_that_fails_while_a_link_waits_is_said_to_be_lost(cast, open_page
     expect(page.locator("#not-saved")).to_be_visible()
 
 
+def test_the_decision_stays_when_a_vote_fails(cast, open_page, sign_in_page):
+    money = give_money(cast)
+    request, seat = money.request(), money.sits(cast.organiser, cast.brook_lane)
+    page = sign_in_page(open_page(390), cast.of_cluster.chair)
+    page.goto(request.get_absolute_url())
+    page.get_by_label("Why?").fill("Half a thought")
+    page.route("**/vote/", lambda route: route.abort())
+
+    go_by(page.locator(f"#for-{seat.pk}"))
+
+    expect(page.locator("#not-saved")).to_be_visible()
+    expect(page.get_by_label("Why?")).to_have_value("Half a thought")
+
+
 def test_other_peoples_votes_arrive_unless_that_is_paused_or_nobody_is_there(cast, page, sign_in_page):
     money = give_money(cast)
     request, _ = money.request(), money.sits(cast.organiser, cast.brook_lane)
