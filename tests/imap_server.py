@@ -1,4 +1,4 @@
-"""A real mailbox for tests: Dovecot 2.3, which Debian 12 has, on a port of its own."""
+"""A real mailbox for tests: Dovecot on a port of its own. Debian 12 has 2.3, and Debian 13 has 2.4."""
 
 import grp
 import os
@@ -18,7 +18,6 @@ CONFIGURATION = """
 base_dir = {folder}/run
 state_dir = {folder}/state
 log_path = {folder}/log
-mail_location = maildir:{folder}/mail
 default_login_user = {user}
 default_internal_user = {user}
 default_internal_group = {group}
@@ -36,6 +35,30 @@ service imap-login {{
 service anvil {{
   chroot =
 }}
+"""
+FOR_2_4 = """\
+dovecot_config_version = 2.4.0
+dovecot_storage_version = 2.4.0
+mail_driver = maildir
+mail_path = {folder}/mail
+passdb static {{
+  password = {password}
+}}
+oauth2 {{
+  introspection_mode = get
+  introspection_url = {tokens_at}?token=
+  username_attribute = user
+}}
+userdb static {{
+  fields {{
+    uid = {user}
+    gid = {group}
+    home = {folder}
+  }}
+}}
+"""
+FOR_2_3 = """
+mail_location = maildir:{folder}/mail
 passdb {{
   driver = static
   args = password={password}
@@ -50,7 +73,7 @@ userdb {{
   args = uid={user} gid={group} home={folder}
 }}
 """
-OAUTH = """
+OAUTH_FOR_2_3 = """
 introspection_mode = get
 introspection_url = {tokens_at}?token=
 username_attribute = user
@@ -63,8 +86,10 @@ def running(*, tokens_at):
     program = installed("dovecot", package="dovecot-imapd")
     folder, port = make_private(HOME / f"test-{os.getpid()}-imap", empty=True), free_port()
     names = {"user": OWNER.pw_name, "group": grp.getgrgid(OWNER.pw_gid).gr_name}
-    (folder / "conf").write_text(CONFIGURATION.format(folder=folder, port=port, password=PASSWORD, **names))
-    (folder / "oauth").write_text(OAUTH.format(tokens_at=tokens_at))
+    is_old = subprocess.check_output([program, "--version"], text=True).startswith("2.3.")
+    text = (FOR_2_3 if is_old else FOR_2_4) + CONFIGURATION
+    (folder / "conf").write_text(text.format(folder=folder, port=port, password=PASSWORD, tokens_at=tokens_at, **names))
+    (folder / "oauth").write_text(OAUTH_FOR_2_3.format(tokens_at=tokens_at))
     (folder / "oauth").chmod(0o644)
     command = [program, "-F", "-c", str(folder / "conf")]
     server = subprocess.Popen(stopping_with_us(command, signal.SIGTERM), cwd=folder, **AS_OWNER)

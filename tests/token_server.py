@@ -5,6 +5,7 @@ import json
 import threading
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, HTTPServer
+from urllib.parse import parse_qs, urlsplit
 
 
 class Tokens(BaseHTTPRequestHandler):
@@ -13,7 +14,8 @@ class Tokens(BaseHTTPRequestHandler):
         self._say({"access_token": "good" if asked == b"client_id=portal" else "bad"})
 
     def do_GET(self):
-        self._say({"active": True, "user": "replies"} if "token=good&" in self.path else {"active": False})
+        is_good = parse_qs(urlsplit(self.path).query).get("token") == ["good"]
+        self._say({"active": True, "user": "replies"} if is_good else {"active": False})
 
     def _say(self, what):
         self.send_response(200)
