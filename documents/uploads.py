@@ -8,6 +8,7 @@ import zipfile
 import zlib
 from contextlib import suppress
 from dataclasses import dataclass
+from urllib.parse import unquote
 from xml.parsers import expat
 
 import puremagic
@@ -215,7 +216,9 @@ def _refuse_what_runs(packed, reader, ending=""):
     if any(part.filename != part.orig_filename for part in parts):
         raise zipfile.BadZipFile("A part has a second name. Python goes by that one, and other programs may not")
     for part in parts:
-        name = part.filename.lower()
+        name = unquote(part.filename).replace("\\", "/").lstrip("/").lower()
+        if name.endswith(".piece"):  # Office would join these into one part.
+            raise ValidationError(CANT_BE_CHECKED)
         with packed.open(part) as content:
             begins = content.read(len(untrusted.OLE))
             if begins == untrusted.OLE or re.search(RUNS, name) or BASIC.fullmatch(name):

@@ -328,6 +328,25 @@ def test_a_part_cannot_escape_the_check_under_a_second_name():
         checked("sums.xlsx", content.getvalue())
 
 
+@pytest.mark.parametrize(
+    ("name", "refusal"),
+    [("xl/_rels/workbook.xml.rel%73", uploads.LOADS), ("xl/_rels/a.xml.rels/[0].last.piece", uploads.CANT_BE_CHECKED)],
+)
+def test_a_part_cannot_escape_the_check_in_pieces_or_under_an_escaped_name(name, refusal):
+    link = f"<Relationships>{relation('externalLink', 'https://evil.example/a')}</Relationships>"
+
+    with pytest.raises(ValidationError) as refused:
+        checked("sums.xlsx", package({"xl/workbook.xml": "<x/>", name: link}))
+
+    assert refused.value.messages == [refusal]
+
+
+@pytest.mark.parametrize("name", ["/Basic/Standard/Module1.xml", "Basic\\Standard\\Module1.xml"])
+def test_a_macro_is_found_however_its_path_is_written(name):
+    with pytest.raises(ValidationError, match="contains macros"):
+        checked("minutes.odt", odt({name: "<module/>"}))
+
+
 def test_a_part_cannot_escape_the_check_by_using_up_its_memory():
     problem = expat.ExpatError()  # a real one can't be had reliably: Python often runs out first
     problem.code = expat.errors.codes[expat.errors.XML_ERROR_NO_MEMORY]
