@@ -109,10 +109,10 @@ function note() {
   const asText = ([name, value]) => (value instanceof File ? [`had_${name}`, value.name] : [name, value]);
   const typed = form && [...new FormData(form)].filter(isChosen).map(asText);
   const entered = user && changedBoxes().map((box) => [box.id, isTick(box) ? box.checked : box.value]);
-  remember({ visit: visitKey()?.value, typed, entered });
+  remember({ visit: visitKey()?.value, typed, entered, hasFailed: history.state?.hasFailed });
 }
 
-// Safari refuses more than 100 notes in 30 seconds. So keys are noted twice a second, and before the page is left.
+// Safari refuses over 100 changes to the history in 30 seconds. So typing is noted twice a second, and on leaving.
 let waitingToNote;
 function noteInput({ target, inputType }) {
   if (!redrawn() && !target.form?.elements.form_key) return;

@@ -86,6 +86,21 @@ def test_the_decision_stays_when_a_vote_fails(cast, open_page, sign_in_page):
     expect(page.get_by_label("Why?")).to_have_value("Half a thought")
 
 
+def test_typing_during_the_reload_does_not_hide_that_a_vote_failed(cast, open_page, sign_in_page):
+    money = give_money(cast)
+    request, seat = money.request(), money.sits(cast.organiser, cast.brook_lane)
+    page = sign_in_page(open_page(390), cast.of_cluster.chair)
+    page.goto(request.get_absolute_url())
+    page.get_by_label("Why?").evaluate(
+        "(box) => addEventListener('beforeunload', () => box.dispatchEvent(new Event('input', {bubbles: true})))"
+    )
+    page.route("**/vote/", lambda route: route.abort())
+
+    go_by(page.locator(f"#for-{seat.pk}"))
+
+    expect(page.locator("#not-saved")).to_be_visible()
+
+
 def test_other_peoples_votes_arrive_unless_that_is_paused_or_nobody_is_there(cast, page, sign_in_page):
     money = give_money(cast)
     request, _ = money.request(), money.sits(cast.organiser, cast.brook_lane)
