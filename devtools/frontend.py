@@ -57,7 +57,7 @@ def program(name):
 def node_works():
     """Whether node is release 26 or later, and npm runs too."""
     is_recent = "process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)"
-    return works(program("node"), "--eval", is_recent) and works(program("npm"), "--version")
+    return works(program("node"), "--eval", is_recent) and works("env", f"PATH={PATH}", "npm", "--version")
 
 
 def install_packages():

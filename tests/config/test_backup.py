@@ -5,6 +5,7 @@ from django.core.management import CommandError, call_command
 from django.db import connection
 
 from config.copies import run_postgres
+from devtools.services import postgres_program
 
 
 def test_old_and_unfinished_backups_make_room_though_the_new_one_fails(tmp_path, monkeypatch):
@@ -38,4 +39,4 @@ def test_a_backup_uses_the_tls_settings_of_the_portal(db, monkeypatch):
     monkeypatch.setitem(connection.settings_dict["OPTIONS"], "sslmode", "unknown")
 
     with pytest.raises(CommandError, match='invalid sslmode value: "unknown"'):
-        run_postgres("pg_dump", "--schema-only")
+        run_postgres(postgres_program("pg_dump"), "--schema-only")
