@@ -106,7 +106,7 @@ REFUSED = {
     STARTS: dict.fromkeys(["formula", "expression"], rf"\bDDE\s*\(|{COMMAND}"),
 }
 """What no attribute in the XML of an Office or OpenDocument file may say, in capitals or not, by the refusal."""
-BASIC = re.compile(r"(basic|scripts)/.*(?<!/)(?<!/script-l[bc]\.xml)", re.IGNORECASE)
+BASIC = re.compile(r"(basic|scripts)/.*(?<!/)(?<!/script-l[bc]\.xml)", re.IGNORECASE | re.DOTALL)
 """The macros of an OpenDocument file, without the lists of them, which may be empty."""
 SCRIPT = re.compile(
     rb"/(JavaScript|Launch|SubmitForm|ImportData|GoToR|Rendition|RichMedia|EmbeddedFiles?|XFA)([\0\s()<>\[\]{}/%]|\Z)"
@@ -221,7 +221,7 @@ def _refuse_what_runs(packed, reader, ending=""):
             raise ValidationError(CANT_BE_CHECKED)
         with packed.open(part) as content:
             begins = content.read(len(untrusted.OLE))
-            if begins == untrusted.OLE or re.search(RUNS, name) or BASIC.fullmatch(name):
+            if begins == untrusted.OLE or _names_macro(name) or _names_macro(part.filename.lower()):
                 raise ValidationError(MACROS)
             # The sheets of a workbook are long, and whatever they load is in the lists of parts.
             if begins and (ending != "xlsx" or name.endswith((".rels", "[content_types].xml"))):
@@ -232,6 +232,10 @@ def _refuse_what_runs(packed, reader, ending=""):
                 raise ValidationError(MACROS)
             with zipfile.ZipFile(io.BytesIO(untrusted.unpack(packed, part.filename))) as inner:
                 _refuse_what_runs(inner, reader)
+
+
+def _names_macro(name):
+    return re.search(RUNS, name) or BASIC.fullmatch(name)
 
 
 class _XMLReader:

@@ -341,7 +341,16 @@ def test_a_part_cannot_escape_the_check_in_pieces_or_under_an_escaped_name(name,
     assert refused.value.messages == [refusal]
 
 
-@pytest.mark.parametrize("name", ["/Basic/Standard/Module1.xml", "Basic\\Standard\\Module1.xml"])
+@pytest.mark.parametrize(
+    "name",
+    [
+        "/Basic/Standard/Module1.xml",
+        "Basic\\Standard\\Module1.xml",
+        "Basic/a%2Fscript-lb.xml",
+        "Basic/a%0A.xml",
+        "Basic/a\n.xml",
+    ],
+)
 def test_a_macro_is_found_however_its_path_is_written(name):
     with pytest.raises(ValidationError, match="contains macros"):
         checked("minutes.odt", odt({name: "<module/>"}))
