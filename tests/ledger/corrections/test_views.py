@@ -458,7 +458,7 @@ def test_a_school_that_leaves_owes_nothing_for_vat_that_it_is_not_charged(seven,
     leaving = reverse("leave_group", args=[seven.cluster.memberships.get(school=seven.schools[1]).pk])
 
     shown = words(sign_in(seven.heads[1]).get(leaving))
-    assert f"Nothing for {change}" in shown
+    assert f"Nothing for the correction of {change}" in shown
     assert "£0.00" not in shown
 
 
