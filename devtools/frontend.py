@@ -57,6 +57,7 @@ def program(name):
 def node_works():
     """Whether node is release 26 or later, and npm runs too."""
     is_recent = "process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)"
+    # npm looks for node on the PATH.
     return works(program("node"), "--eval", is_recent) and works("env", f"PATH={PATH}", "npm", "--version")
 
 

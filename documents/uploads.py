@@ -216,12 +216,13 @@ def _refuse_what_runs(packed, reader, ending=""):
     if any(part.filename != part.orig_filename for part in parts):
         raise zipfile.BadZipFile("A part has a second name. Python goes by that one, and other programs may not")
     for part in parts:
+        # Some programs read a name like this, and others as it is written.
         name = unquote(part.filename).replace("\\", "/").lstrip("/").lower()
-        if name.endswith(".piece"):  # Office would join these into one part.
+        if name.endswith(".piece"):  # The format allows a part to be split into pieces.
             raise ValidationError(CANT_BE_CHECKED)
         with packed.open(part) as content:
             begins = content.read(len(untrusted.OLE))
-            if begins == untrusted.OLE or _names_macro(name) or _names_macro(part.filename.lower()):
+            if begins == untrusted.OLE or _is_macro(name) or _is_macro(part.filename.lower()):
                 raise ValidationError(MACROS)
             # The sheets of a workbook are long, and whatever they load is in the lists of parts.
             if begins and (ending != "xlsx" or name.endswith((".rels", "[content_types].xml"))):
@@ -234,7 +235,7 @@ def _refuse_what_runs(packed, reader, ending=""):
                 _refuse_what_runs(inner, reader)
 
 
-def _names_macro(name):
+def _is_macro(name):
     return re.search(RUNS, name) or BASIC.fullmatch(name)
 
 
