@@ -1,5 +1,7 @@
 """Read uploaded text, ZIP files and XML, refusing what lets a small file take minutes or gigabytes to read."""
 
+import copy
+import re
 import zipfile
 from xml.parsers import expat
 
@@ -8,6 +10,8 @@ from django.core.exceptions import ValidationError
 LONGEST_NAMESPACE = 300
 OLE = bytes.fromhex("d0cf11e0a1b11ae1")
 """How every part begins that holds Office macros or an object of another program, whatever the part is called."""
+UNICODE_NAME = re.compile(rb"up..\x01", re.DOTALL)
+"""How the extra field begins that gives a part of a ZIP file its name in Unicode."""
 
 
 def refuse_password(content):
@@ -21,6 +25,22 @@ def refuse_other_compression(packed):
     a limit."""
     if {part.compress_type for part in packed.infolist()} - {zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED}:
         raise zipfile.BadZipFile("A part is neither stored nor deflated")
+
+
+def refuse_other_name(part):
+    """Raise BadZipFile if `part` may have another name. Python goes by the last one, and other programs may not."""
+    if part.filename != part.orig_filename or len(UNICODE_NAME.findall(part.extra)) > 1:
+        raise zipfile.BadZipFile("A part has more than one name")
+
+
+def refuse_false_size(packed, part):
+    """Raise BadZipFile unless `part` is as long as it claims. Python stops there, and other programs may read on."""
+    longer = copy.copy(part)
+    longer.file_size += 1
+    with packed.open(longer) as content:
+        size = sum(len(piece) for piece in iter(lambda: content.read(1_000_000), b""))
+    if size != part.file_size:
+        raise zipfile.BadZipFile("A part has a false size")
 
 
 def unpack(packed, name):

@@ -108,6 +108,8 @@ REFUSED = {
 """What no attribute in the XML of an Office or OpenDocument file may say, in capitals or not, by the refusal."""
 BASIC = re.compile(r"(basic|scripts)/.*(?<!/)(?<!/script-l[bc]\.xml)", re.IGNORECASE | re.DOTALL)
 """The macros of an OpenDocument file, without the lists of them, which may be empty."""
+MODULE = "http://openoffice.org/2000/script}module"
+"""The element that holds such a macro, whatever its part is called."""
 SCRIPT = re.compile(
     rb"/(JavaScript|Launch|SubmitForm|ImportData|GoToR|Rendition|RichMedia|EmbeddedFiles?|XFA)([\0\s()<>\[\]{}/%]|\Z)"
 )
@@ -213,9 +215,9 @@ def _refuse_what_runs(packed, reader, ending=""):
     names = {part.filename.lower() for part in parts}
     if len(names) < len(parts) or len(parts) > MOST_PARTS or sum(part.file_size for part in parts) > MOST_UNPACKED:
         raise zipfile.BadZipFile("Two parts have one name, or they are too many or unpack to too much")
-    if any(part.filename != part.orig_filename for part in parts):
-        raise zipfile.BadZipFile("A part has a second name. Python goes by that one, and other programs may not")
     for part in parts:
+        untrusted.refuse_other_name(part)
+        untrusted.refuse_false_size(packed, part)
         # Some programs read a name like this, and others as it is written.
         name = unquote(part.filename).replace("\\", "/").lstrip("/").lower()
         if name.endswith(".piece"):  # The format allows a part to be split into pieces.
@@ -263,6 +265,8 @@ class _XMLReader:
                 raise
 
     def start(self, tag, attributes):
+        if tag == MODULE:
+            raise ValidationError(MACROS)
         element = _without_namespace(tag)
         self.is_in_field = element == "instrText"
         if element == "fldChar":  # Before the next of these, all pieces of what a Word field says have come.

@@ -316,13 +316,34 @@ def test_a_part_whose_compression_has_no_limit_is_refused():
         checked("minutes.docx", content.getvalue())
 
 
-def test_a_part_cannot_escape_the_check_under_a_second_name():
-    part, second = zipfile.ZipInfo("xl/_rels/workbook.xml.rels"), b"xl/notes.txt"
-    unicode_path = struct.pack("<BL", 1, zlib.crc32(part.filename.encode())) + second
-    part.extra = struct.pack("<HH", 0x7075, len(unicode_path)) + unicode_path
+LINK = f"<Relationships>{relation('externalLink', 'https://evil.example/a')}</Relationships>"
+RELS = "xl/_rels/workbook.xml.rels"
+
+
+def with_names(first, *others):
+    """A part that also has the `others` as its name in Unicode."""
+    part = zipfile.ZipInfo(first)
+    for name in others:
+        part.extra += struct.pack("<HHBL", 0x7075, 5 + len(name), 1, zlib.crc32(first.encode())) + name.encode()
+    return part
+
+
+@pytest.mark.parametrize("names", [(RELS, "xl/notes.txt"), ("xl/notes.txt", RELS, "xl/notes.txt")])
+def test_a_part_cannot_escape_the_check_under_another_name(names):
+    with pytest.raises(ValidationError, match="is not a XLSX file"):
+        checked("sums.xlsx", package({"xl/workbook.xml": "<x/>", with_names(*names): LINK}))
+
+
+def test_a_part_may_repeat_its_name_in_unicode():
+    assert checked("sums.xlsx", package({with_names("xl/workbook.xml", "xl/workbook.xml"): "<x/>"}))
+
+
+@pytest.mark.parametrize("summed", [b"", b"<"])
+def test_a_part_cannot_escape_the_check_by_saying_that_it_is_empty(summed):
     content = io.BytesIO(package({"xl/workbook.xml": "<x/>"}))
-    with zipfile.ZipFile(content, "a") as file:
-        file.writestr(part, f"<Relationships>{relation('externalLink', 'https://evil.example/a')}</Relationships>")
+    with zipfile.ZipFile(content, "a", zipfile.ZIP_DEFLATED) as file:
+        file.writestr(RELS, LINK)
+        file.getinfo(RELS).file_size, file.getinfo(RELS).CRC = 0, zlib.crc32(summed)
 
     with pytest.raises(ValidationError, match="is not a XLSX file"):
         checked("sums.xlsx", content.getvalue())
@@ -333,10 +354,8 @@ def test_a_part_cannot_escape_the_check_under_a_second_name():
     [("xl/_rels/workbook.xml.rel%73", uploads.LOADS), ("xl/_rels/a.xml.rels/[0].last.piece", uploads.CANT_BE_CHECKED)],
 )
 def test_a_part_cannot_escape_the_check_in_pieces_or_under_an_escaped_name(name, refusal):
-    link = f"<Relationships>{relation('externalLink', 'https://evil.example/a')}</Relationships>"
-
     with pytest.raises(ValidationError) as refused:
-        checked("sums.xlsx", package({"xl/workbook.xml": "<x/>", name: link}))
+        checked("sums.xlsx", package({"xl/workbook.xml": "<x/>", name: LINK}))
 
     assert refused.value.messages == [refusal]
 
@@ -354,6 +373,13 @@ def test_a_part_cannot_escape_the_check_in_pieces_or_under_an_escaped_name(name,
 def test_a_macro_is_found_however_its_path_is_written(name):
     with pytest.raises(ValidationError, match="contains macros"):
         checked("minutes.odt", odt({name: "<module/>"}))
+
+
+def test_a_macro_cannot_pass_for_a_list_of_macros():
+    macro = '<module xmlns="http://openoffice.org/2000/script">Sub Main</module>'
+
+    with pytest.raises(ValidationError, match="contains macros"):
+        checked("minutes.odt", odt({"Basic/Standard/script-lc.xml": macro}))
 
 
 def test_a_part_cannot_escape_the_check_by_using_up_its_memory():
