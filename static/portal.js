@@ -49,6 +49,7 @@ for (const failure of ["htmx:response:error", "htmx:error"]) {
   document.addEventListener(failure, ({ detail: { ctx } }) => {
     const source = ctx?.sourceElement;
     if (!source?.isConnected || asksByItself(source)) return;
+    source.classList.add("has-failed"); // shows the `.if-failed` that follows its parent
     if (source === document.body) redrawn().classList.add("booking--lost"); // a reload tries to redraw it again
     else if (source.closest("[data-one-pressed]") || !source.closest(".booking, #minutes")) {
       // At Back, Safari breaks off requests before `leftAt` is set. So only what was to be saved is worth a reload.
@@ -62,6 +63,7 @@ for (const failure of ["htmx:response:error", "htmx:error"]) {
 }
 document.addEventListener("htmx:before:request", ({ detail }) => {
   const source = detail.ctx.sourceElement;
+  source.classList.remove("has-failed");
   if (!asksByItself(source)) source.closest("[data-redraw]")?.classList.remove("booking--stale");
 });
 // Where the server asks for a reload, the top of the page says why.

@@ -154,17 +154,19 @@ def test_a_request_that_breaks_off_as_the_page_is_left_does_not_keep_people_ther
     assert page.url.endswith(reverse("privacy"))
 
 
-def test_a_search_that_breaks_off_does_not_reload_the_page(page, sign_in_page, cast):
+def test_a_search_that_breaks_off_says_so_and_does_not_reload_the_page(page, sign_in_page, cast):
     """Safari breaks it off at Back, before any event says that the page is being left. A reload would undo Back."""
     sign_in_page(page, cast.member).goto(reverse("search"))
     page.evaluate("window.isTheSamePage = true")
     page.route("**/search/?*", lambda route: route.abort(), times=1)
     with page.expect_event("requestfailed"):
         page.locator("#id_q").fill("Mos")
+    expect(page.get_by_role("alert")).to_contain_text("We couldn’t search for that.")
 
     page.locator("#id_q").fill("Moss")
 
     expect(page.locator("#found")).to_contain_text("Moss Bank")
+    expect(page.get_by_role("alert")).to_have_count(0)
     assert page.evaluate("window.isTheSamePage")
 
 

@@ -154,6 +154,23 @@ def test_quick_presses_on_the_register_all_count_on_a_slow_line(cast, page, sign
     assert meeting.attendances.filter(state="present").count() == 3
 
 
+def test_a_name_that_did_not_arrive_says_so_until_it_is_pressed_again(cast, page, sign_in_page, meeting):
+    sign_in_page(page, cast.organiser).goto(reverse("meetings:write_minutes", args=[meeting.pk]))
+    lost, other = (page.locator(f"#here-{school.pk}") for school in (cast.moss_bank, cast.brook_lane))
+    warning = page.get_by_text("We couldn’t save who is here.")
+    page.route("**/write/", lambda route: route.abort(), times=1)
+
+    stay_and_click(lost)
+    stay_and_click(other)
+
+    expect(other).to_have_attribute("aria-pressed", "true")
+    expect(warning).to_be_visible()
+    expect(page.get_by_role("button", name="Not saved yet")).to_have_id(f"here-{cast.moss_bank.pk}")
+    stay_and_click(lost)
+    expect(lost).to_have_attribute("aria-pressed", "true")
+    expect(warning).to_be_hidden()
+
+
 def test_a_word_corrected_after_a_save_whose_answer_got_lost_stands_there_once(cast, page, sign_in_page, meeting):
     sign_in_page(page, cast.organiser).goto(reverse("meetings:write_minutes", args=[meeting.pk]))
     note = page.get_by_role("textbox", name="Speech and language")
