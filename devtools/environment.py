@@ -10,7 +10,7 @@ from contextlib import contextmanager
 import environ
 
 from devtools.install import CHECKOUT, LOCAL, POSTGRESQL, digest_of
-from devtools.services import Services
+from devtools.services import Services, postgres_program
 
 LOOPBACK = ("127.0.0.1", "::1", "localhost")
 ALL_ADDRESSES = ("0.0.0.0", "::")  # noqa: S104 - only recognised here
@@ -60,6 +60,8 @@ def trial_services():
     services = Services("run")
     for setting, value in services.environment.items():
         os.environ.setdefault(setting, value)
+    # For `backup`: the machine's own pg_dump, if it has one, refuses a newer server.
+    os.environ["PATH"] = os.pathsep.join([str(postgres_program("pg_dump").parent), *os.get_exec_path()])
     if services.postgres.answers():
         yield services
         return

@@ -2,6 +2,7 @@
 
 import json
 import os
+import shutil
 import subprocess
 import sys
 
@@ -11,7 +12,7 @@ from django.core.management import CommandError, call_command
 from devtools import environment
 from devtools.check import INSTALLATION
 from devtools.install import CHECKOUT
-from devtools.services import Services
+from devtools.services import Services, postgres_program
 
 SET = ["HOST", "PORT", "DEBUG", "SECRET_KEY", "PORTAL_URL", "ALLOWED_HOSTS", "REQUIRE_SECOND_FACTOR", "DEMO_PASSWORD"]
 
@@ -93,6 +94,14 @@ def test_a_trial_database_that_older_migrations_made_is_removed(monkeypatch, cap
     assert services.folder.exists() == is_kept
     assert ("comes from an older version" in capsys.readouterr().out) != is_kept
     services.remove()
+
+
+def test_the_trial_database_is_backed_up_with_its_own_pg_dump(monkeypatch):
+    monkeypatch.setattr(environment, "Services", lambda name: Services(f"test-{os.getpid()}-{name}"))
+    monkeypatch.setenv("PATH", os.environ["PATH"])  # so that it is put back afterwards
+
+    with environment.trial_services():
+        assert shutil.which("pg_dump") == str(postgres_program("pg_dump"))
 
 
 def test_a_real_installation_never_imports_these_tools():
