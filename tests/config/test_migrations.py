@@ -19,14 +19,20 @@ IN_1_3_0 = {
     "training": 9,
 }
 """How many migrations each app had in this release. They were checked when they were new."""
+DROP_UNUSED_COLUMNS = []
+"""Migrations that drop a column whose field an earlier release removed, such as "meetings.0012_drop_parking". The
+linter's own IgnoreMigration won't do, because servers don't have the linter."""
 
 
 def refused(app, migration, capsys):
     """What the linter has against a migration."""
+    allowed = ["DROP_COLUMN"] if f"{app}.{migration}" in DROP_UNUSED_COLUMNS else []
+    options = {"no_cache": True, "project_root_path": str(CHECKOUT), "exclude_migration_tests": allowed}
     try:
-        call_command("lintmigrations", app, migration, no_cache=True, project_root_path=str(CHECKOUT))
+        call_command("lintmigrations", app, migration, **options)
     except SystemExit:
         return capsys.readouterr().out
+    capsys.readouterr()  # or what it says of this one would hide a later refusal
     return ""
 
 
