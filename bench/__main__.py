@@ -22,7 +22,7 @@ PASSWORD = "a pass phrase for the bench"  # noqa: S105 - of people who live as l
 
 def main():
     """Start everything, measure, print."""
-    options = argparse.ArgumentParser(prog="make bench", description=__doc__)
+    options = argparse.ArgumentParser(description=__doc__)
     options.add_argument("--seconds", type=float, default=8, help="how long each page is asked at each concurrency")
     options.add_argument("only", nargs="*", help="pages, nation, ledger, outbox, register; all of them by default")
     options.add_argument("--authorities", type=int, default=150, help="how large the nation is: 150 is England")
