@@ -129,7 +129,7 @@ def most_joins_around_a_union(captured):
     return max((before.count(" JOIN ") for before, found, _ in halves if found), default=0)
 
 
-def submit(client, name, key, **typed):
+def submit(client, name, key, /, **typed):
     """Open the page `name` of the row `key`, change only what is `typed`, and press its button."""
     return press(client, client.get(reverse(name, args=[key])), **typed)
 

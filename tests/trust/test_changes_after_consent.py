@@ -4,7 +4,6 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
-from django.urls import reverse
 
 from clusters.models import HistoryLine
 from funding.panel import actions as panel
@@ -24,7 +23,7 @@ from resources.bookings import actions as bookings
 from resources.models import Booking, Resource
 from tests import factories
 from tests.funding.conftest import give_money
-from tests.pages import day_in, press, submit, words
+from tests.pages import day_in, submit, words
 from tests.present import now
 from tests.resources.conftest import minibus, share
 from tests.resources.helpers import at
@@ -125,7 +124,7 @@ def test_whoever_booked_hears_that_it_is_something_else_now(cast, sign_in, minib
     bookings.book(booking, by=cast.sbm)
     lender = sign_in(cast.lender)
 
-    press(lender, lender.get(reverse("resources:change", args=[minibus.pk])), name="Car", shared_with=[cast.cluster.pk])
+    submit(lender, "resources:change", minibus.pk, name="Car", shared_with=[cast.cluster.pk])
 
     assert news_to(cast.sbm)[-1].endswith("changed what you booked: “Name” is now Car")
 
