@@ -35,11 +35,11 @@ def new_recharges(invoice, shares=None, paid=None):
         for pair, pence in after.items():
             if pence:
                 owed.setdefault(pair, {"net_pence": 0, "vat_pence": 0})[amount] = pence
-    routes = _routes_so_far(invoice.corrects) if invoice.corrects_id else {}
+    routes = routes_so_far(invoice.corrects) if invoice.corrects_id else {}
     return [_recharge(invoice, *map(parties.get, pair), owed[pair], routes) for pair in sorted(owed)]
 
 
-def _routes_so_far(invoice):
+def routes_so_far(invoice):
     """{(debtor, creditor): route} of `invoice` and its corrections. A later one keeps it, even if a school has changed
     council or become an academy since: nobody is refunded VAT that they weren't charged."""
     recharges = Recharge.objects.filter(invoice__in=[invoice, *invoice.corrections.issued()]).select_related(*PARTIES)

@@ -3,9 +3,9 @@
 from django.core.exceptions import ValidationError
 
 from ledger.allocation import check_sum, place_of, split
-from ledger.models import PaidLine, Share
+from ledger.models import PaidLine, Recharge, Share
 from ledger.parties import is_member
-from ledger.recharges.calculation import new_recharges
+from ledger.recharges.calculation import new_recharges, routes_so_far
 from ledger.vat import reclaims
 
 
@@ -50,7 +50,7 @@ def with_payers(invoice, shares, paid):
     """The new `shares` of `invoice` as a list, each with `needs_agreement`: whether the school would pay.
 
     One that would pay without sharing anything, such as the one that got a supplier's credit, is asked about £0.00."""
-    recharges = new_recharges(invoice, shares, paid)
+    recharges = _without_vat_by_journal(invoice, new_recharges(invoice, shares, paid))
     payers = {each.payer for each in recharges if is_member(each.payer)}
     # A correction may give back more VAT than it adds without VAT. That still costs a school that reclaims the VAT.
     charged = [each.debtor for each in recharges if each.net_pence > 0 and is_member(each.debtor)]
@@ -60,3 +60,13 @@ def with_payers(invoice, shares, paid):
     for share in shares:
         share.needs_agreement = share.school in payers
     return shares
+
+
+def _without_vat_by_journal(invoice, recharges):
+    """`recharges` without those that only correct the VAT of an earlier journal, for which nobody pays anything.
+
+    The first recharge between two schools stays: until it is issued, a change of council can add VAT to it."""
+    if not invoice.corrects_id or all(each.net_pence for each in recharges):
+        return recharges
+    journals = {pair for pair, route in routes_so_far(invoice.corrects).items() if route == Recharge.Route.JOURNAL}
+    return [each for each in recharges if each.net_pence or (each.debtor, each.creditor) not in journals]

@@ -10,6 +10,7 @@ from accounts.models import User
 from clusters.models import Group, Post, School
 from clusters.permissions.table import Job
 from ledger import actions
+from ledger.corrections import actions as corrections
 from ledger.funds.actions import open_fund
 from ledger.models import Agreement, Fund, SharedInvoice
 from ledger.payments import actions as payments
@@ -70,6 +71,13 @@ class Seven:
         said = {"agreed_at": timezone.now(), "given_by": self.organiser}
         Agreement.objects.bulk_create(Agreement(share=share, **said) for share in unanswered)
         return actions.issue(invoice, by=by or self.organiser)
+
+    def asked_about_vat(self):
+        """A correction that adds the second school, with a share of nothing but £36.00 VAT."""
+        parts = {self.schools[2]: (180_00, 0)}
+        invoice = self.issued(split=SharedInvoice.Split.EXACT, net_pence=180_00, vat_pence=0, parts=parts)
+        parts[self.schools[1]] = (0, 36_00)
+        return corrections.add(invoice, totals=(180_00, 36_00), parts=parts, reason="VAT", by=self.organiser)
 
     def pay(self, recharge, reference="J1", confirmed_by=None):
         """Record that `recharge` was paid, and have someone else confirm it."""

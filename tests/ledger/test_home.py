@@ -9,7 +9,7 @@ from django.test.utils import CaptureQueriesContext
 from accounts.models import User
 from common.money import pounds
 from ledger import actions, home
-from ledger.corrections.actions import add, correct
+from ledger.corrections.actions import correct
 from ledger.payments import actions as payments
 from ledger.shares.actions import agree, query
 from tests import factories
@@ -56,7 +56,7 @@ def test_a_correction_is_not_taken_for_a_whole_share(seven, total, own_part, ask
 
 
 def test_a_correction_that_costs_a_school_nothing_names_no_sum(seven):
-    add(seven.issued(vat_pence=0), totals=(125_000, 25_000), parts=seven.parts, reason="VAT", by=seven.organiser)
+    seven.asked_about_vat()
 
     assert "Agree a correction?" in dict(waiting(seven.heads[1]))
 

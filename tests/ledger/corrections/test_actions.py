@@ -249,6 +249,20 @@ def test_a_school_that_has_changed_council_is_not_refunded_vat_that_it_never_pai
     assert Recharge.objects.unpaid().get(debtor_school=school).left_pence == 9_000
 
 
+def test_a_correction_of_only_the_vat_asks_only_the_schools_that_pay_vat(seven):
+    academy, moves = seven.schools[1:3]
+    academy.type = "Academy converter"
+    academy.save()
+    invoice = seven.issued(vat_pence=0)
+    correction = correct(invoice, totals=(125_000, 25_200), parts=seven.parts, reason="VAT", by=seven.organiser)
+    assert [share.school for share in correction.shares.needing_agreement()] == [academy]
+
+    moves.authority = factories.authority("803", "Another council")
+    moves.save()
+
+    assert {each.payer: each.left_pence for each in seven.issued(correction).recharges.unpaid()} == {academy: 36_00}
+
+
 def test_a_correction_that_moves_pence_from_the_cost_to_its_vat_can_be_cancelled(seven, invoice, steward):
     correction = correct(invoice, parts=seven.parts, reason="VAT", totals=(105_000, 20_000), by=seven.organiser)
 

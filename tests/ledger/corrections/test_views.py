@@ -310,10 +310,7 @@ def test_whoever_issues_a_refund_is_warned_of_a_payment_that_is_not_confirmed(se
 )
 def test_a_school_reads_what_it_agrees_when_only_the_vat_is_corrected(seven, sign_in, kind, button):
     School.objects.filter(pk=seven.schools[1].pk).update(type=kind)
-    change = correct(
-        seven.issued(vat_pence=0), parts=seven.parts, totals=(125_000, 25_200), reason="VAT", by=seven.organiser
-    )
-    ask(change, by=seven.organiser)
+    change = seven.asked_about_vat()
 
     shown = words(sign_in(seven.heads[1]).get(change.get_absolute_url()))
 
@@ -452,8 +449,7 @@ def test_what_a_school_has_paid_the_supplier_is_not_still_owed(seven, sign_in):
 
 
 def test_a_school_that_leaves_owes_nothing_for_vat_that_it_is_not_charged(seven, sign_in):
-    invoice = seven.issued(vat_pence=0)
-    change = add(invoice, totals=(125_000, 25_000), parts=seven.parts, reason="VAT", by=seven.organiser)
+    change = seven.asked_about_vat()
 
     leaving = reverse("leave_group", args=[seven.cluster.memberships.get(school=seven.schools[1]).pk])
 
