@@ -136,6 +136,17 @@ def test_an_answer_that_is_undone_leaves_only_its_history(cast, meeting):
     assert HistoryLine.objects.filter(text__startswith="took back the answer").count() == 1
 
 
+def test_undoing_leaves_the_same_answer_of_a_school_of_the_same_name_in_the_summary(cast, meeting):
+    namesake = factories.school("Moss Bank Primary")
+    factories.membership(cast.cluster, namesake)
+    answer(meeting, namesake, choice=CANT_COME, by=factories.post(factories.person(), namesake).user)
+    answer(meeting, cast.moss_bank, choice=CANT_COME, by=cast.member)
+
+    undo(meeting, cast.moss_bank, by=cast.member)
+
+    assert [line for _, line in news()] == [*["Moss Bank can’t come"] * 2, "Moss Bank withdrew its answer"]
+
+
 def test_the_booker_is_told_of_an_undone_answer_that_they_have_read(cast, meeting):
     answer(meeting, cast.moss_bank, choice=COMING, by=cast.member)
     News.objects.all().delete()  # the summary went out
