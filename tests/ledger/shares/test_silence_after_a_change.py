@@ -10,8 +10,8 @@ from django.utils import timezone
 from clusters.models import HistoryLine, Membership, Post
 from clusters.permissions.table import Job
 from ledger import actions
-from ledger.models import SharedInvoice
-from ledger.shares.actions import agree, ask_newcomers, query, remind_in_time
+from ledger.models import Share, SharedInvoice
+from ledger.shares.actions import agree, ask_newcomers, query, remind_in_time, reply
 from outbox.delivery import deliver
 from outbox.models import Email
 from tests import factories
@@ -108,6 +108,33 @@ def test_an_email_about_one_school_does_not_ask_the_other_school_of_its_head(sev
     go_past(time_machine)
 
     assert "counts as agreement" not in row(seven, sign_in, "School 102")
+
+
+def test_a_reminder_or_a_reply_does_not_make_up_for_the_email_that_did_not_arrive(seven):
+    factories.post(seven.heads[2], seven.schools[1], Job.SBM)
+    invoice = ask(seven, {1: 100, 2: 100})
+    Email.objects.update(state="failed")
+    remind_in_time(invoice)
+    questioned = query(share_of(invoice, seven.schools[2]), reason="What is it for?", by=seven.heads[2])
+    reply(questioned, text="The course", by=seven.organiser)
+    deliver()
+    assert not share_of(invoice, seven.schools[1]).must_answer
+
+    assert share_of(change(seven, {1: 100, 2: 150}), seven.schools[1]).must_answer
+
+
+def test_asking_a_head_again_changes_nothing_for_other_invoices_or_for_schools_that_they_do_not_lead(seven):
+    factories.post(seven.heads[2], seven.schools[1], Job.SBM)
+    factories.post(seven.heads[2], seven.schools[3], "teacher")
+    ask(seven, {1: 100})
+    invoice = ask(seven, {1: 100, 2: 100, 3: 100})
+    outdated = asks(seven.heads[2]).last()
+    parts, invoice.net_pence = exact(seven, {1: 100, 2: 150, 3: 100})
+
+    actions.redraft(invoice, parts=parts, payers={seven.schools[0]: (350_00, 0)}, by=seven.organiser)
+
+    assert list(Share.objects.filter(must_answer=True)) == [share_of(invoice, seven.schools[1])]
+    assert list(Email.objects.exclude(state="queued")) == [outdated]
 
 
 def test_a_school_that_was_never_emailed_is_not_asked_by_its_acting_heads_own_email(seven, time_machine, sign_in):
