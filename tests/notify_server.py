@@ -39,7 +39,8 @@ class Notify(BaseHTTPRequestHandler):
 
     def _let_in(self):
         token = self.headers["Authorization"].removeprefix("Bearer ")
-        assert jwt.decode(token, SECRET, ["HS256"], options={"verify_iat": False})["iss"] == SERVICE
+        key = jwt.Key.load(SECRET, "HS256")
+        assert jwt.decode(token, key, ["HS256"], options={"verify_iat": False})["iss"] == SERVICE
 
     def _say(self, what, status=200):
         self.send_response(status)

@@ -27,7 +27,7 @@ BUILD = """
 import runpy, signal, sys
 
 signal.signal(signal.SIGINT, signal.default_int_handler)
-build = "trap 'touch stopped; exit' INT; sleep 1; kill -INT $PPID; sleep 10"
+build = "trap 'touch stopped; exit' INT; sleep 1; kill -INT $PPID; for _ in $(seq 100); do sleep .1; done"
 runpy.run_path(sys.argv[1])["run_apart"]("sh", "-c", build, cwd=".")
 """
 SWITCH = """
