@@ -322,7 +322,9 @@ def issue(request, invoice):
         recharges = new_recharges(invoice, shares)
         refusal = refusals.why_ask_again(invoice, shares, recharges)
     if not refusal:
-        refusal, lead = refusals.why_not_alone(invoice, shares, recharges, by=request.user), "Every school has agreed."
+        refusal = refusals.why_not_alone(invoice, shares, recharges, by=request.user)
+        is_anyone_asked = any(share.needs_agreement for share in shares)
+        lead = "Every school has agreed." if is_anyone_asked else "No school needs to agree."
         if silent := [str(share.school) for share in shares if share.needs_agreement and not share.answer]:
             day = dates.day(invoice.answer_by)
             lead = f"{listed(silent)} didn’t answer by {day}, which counts as agreement."

@@ -250,12 +250,14 @@ def test_a_school_that_has_changed_council_is_not_refunded_vat_that_it_never_pai
 
 
 def test_a_correction_of_only_the_vat_asks_only_the_schools_that_pay_vat(seven):
-    academy, moves = seven.schools[1:3]
+    academy, moves, independent = seven.schools[1:4]
     academy.type = "Academy converter"
     academy.save()
     invoice = seven.issued(vat_pence=0)
+    independent.type = "Other independent school"
+    independent.save()
     correction = correct(invoice, totals=(125_000, 25_200), parts=seven.parts, reason="VAT", by=seven.organiser)
-    assert [share.school for share in correction.shares.needing_agreement()] == [academy]
+    assert {share.school for share in correction.shares.needing_agreement()} == {academy, independent}
 
     moves.authority = factories.authority("803", "Another council")
     moves.save()

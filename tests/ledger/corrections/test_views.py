@@ -317,6 +317,14 @@ def test_a_school_reads_what_it_agrees_when_only_the_vat_is_corrected(seven, sig
     assert f"only by VAT that it can reclaim: £36.00. {button}" in shown
 
 
+def test_nobody_is_said_to_have_agreed_when_nobody_was_asked(seven, sign_in):
+    invoice, by = seven.issued(vat_pence=0), seven.organiser
+    change = ask(correct(invoice, totals=(125_000, 25_200), parts=seven.parts, reason="VAT", by=by), by=by)
+
+    assert "No school needs to agree." in words(sign_in(seven.heads[1]).get(change.get_absolute_url()))
+    assert "No school needs to agree." in words(sign_in(by).get(page("issue", change)))
+
+
 def test_a_school_that_only_shares_the_correction_and_leaves_is_not_led_nowhere(seven, sign_in, invoice, late):
     parts = dict.fromkeys([*seven.schools, late], 2)
     change = ask(correct(invoice, parts=parts, reason="Joined late", by=seven.organiser), by=seven.organiser)
