@@ -34,7 +34,8 @@ def refuse_other_name(part):
 
 
 def refuse_false_size(packed, part):
-    """Raise BadZipFile unless `part` is as long as it claims. Python stops there, and other programs may read on."""
+    """Raise BadZipFile unless `part` unpacks to the size that the list of parts gives. Python stops there, and other
+    programs may read on. The part's own header isn't compared (docs/known-limits.md)."""
     longer = copy.copy(part)
     longer.file_size += 1
     with packed.open(longer) as content:

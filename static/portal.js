@@ -200,13 +200,6 @@ function waitForPresses(event) {
 }
 document.addEventListener("click", waitForPresses, { capture: true });
 
-// Choosing another group redraws the whole form. If that fails, or a key cuts it short, the next choice does it.
-document.addEventListener("htmx:before:request", ({ detail: { ctx } }) => {
-  const form = ctx.request.method === "POST" && ctx.sourceElement.closest("#booking");
-  if (!form?.group || form.group.value === form.shown_for.value) return;
-  Object.assign(ctx, { target: form, select: "#booking", selectOOB: "#back,#title-here" });
-});
-
 // Exact times that came with a link give way to a time that is ticked. Those that were typed stay.
 function forgetSuggestedTimes({ target }) {
   if (!target.closest(".cal--week")) return;

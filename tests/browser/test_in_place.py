@@ -272,19 +272,6 @@ def test_the_button_follows_a_school_chosen_just_before_the_week_was_changed(pag
     expect(page.locator("#book")).to_have_text("Book it")
 
 
-def test_a_time_chosen_just_after_another_group_brings_that_groups_fields(page, sign_in_page, cast):
-    other = factories.cluster("South cluster", factories.school("Dale Primary School"))
-    factories.post(cast.organiser, other)
-    sign_in_page(page, cast.organiser).goto(reverse("book_meeting", args=[cast.cluster.slug]))
-    hold_back(page, 1)
-
-    stay_and_click(page.locator(f"#group-{other.pk}"))
-    page.get_by_label("9am to 11am").press("Space")  # the form ignores the mouse meanwhile
-
-    expect(page.get_by_label("Title")).to_have_value("South cluster meeting")
-    expect(page.get_by_label("9am to 11am")).to_be_checked()
-
-
 def test_a_time_ticked_just_before_the_week_was_changed_does_not_show(page, minibus):
     week = page.locator("#which-week").inner_text()
     held = hold_back(page, 1, method="GET")
