@@ -37,7 +37,7 @@ def refuse_false_size(packed, part):
     """Raise BadZipFile unless `part` unpacks to the size that the list of parts gives. Python stops there, and other
     programs may read on. The part's own header isn't compared (docs/known-limits.md)."""
     longer = copy.copy(part)
-    longer.file_size += 1
+    longer.file_size += 1  # so that Python reads one byte more, if there is one
     with packed.open(longer) as content:
         size = sum(len(piece) for piece in iter(lambda: content.read(1_000_000), b""))
     if size != part.file_size:

@@ -323,9 +323,9 @@ def issue(request, invoice):
         refusal = refusals.why_ask_again(invoice, shares, recharges)
     if not refusal:
         refusal = refusals.why_not_alone(invoice, shares, recharges, by=request.user)
-        is_anyone_asked = any(share.needs_agreement for share in shares)
-        lead = "Every school has agreed." if is_anyone_asked else "No school needs to agree."
-        if silent := [str(share.school) for share in shares if share.needs_agreement and not share.answer]:
+        asked = [share for share in shares if share.needs_agreement]
+        lead = "Every school has agreed." if asked else "No school needs to agree."
+        if silent := [str(share.school) for share in asked if not share.answer]:
             day = dates.day(invoice.answer_by)
             lead = f"{listed(silent)} didn’t answer by {day}, which counts as agreement."
     payee = "the fund" if invoice.is_fee else "whoever paid the supplier"

@@ -65,10 +65,10 @@ def with_payers(invoice, shares, paid):
 def _without_vat_by_journal(invoice, recharges):
     """`recharges` without those that only correct the VAT of an earlier journal, for which nobody pays anything.
 
-    The first recharge between two schools stays: until it is issued, a change of council can add VAT to it. So does
-    that of a school which no longer reclaims VAT, because its share now costs it more."""
+    The first recharge between two schools is kept: until it is issued, a change of council can add VAT to it. A
+    recharge to a school that no longer reclaims VAT is kept too, because its share now costs it more."""
     if not invoice.corrects_id or all(each.net_pence for each in recharges):
         return recharges
     journals = {pair for pair, route in routes_so_far(invoice.corrects).items() if route == Recharge.Route.JOURNAL}
-    free = {(debtor, creditor) for debtor, creditor in journals if is_member(debtor) and reclaims(debtor)}
-    return [each for each in recharges if each.net_pence or (each.debtor, each.creditor) not in free]
+    exempt = {(debtor, creditor) for debtor, creditor in journals if is_member(debtor) and reclaims(debtor)}
+    return [each for each in recharges if each.net_pence or (each.debtor, each.creditor) not in exempt]

@@ -19,8 +19,8 @@ def answered(answer, *, by):
 def undone(answer, *, by):
     """Take the answer out of their summary. If it has gone out, or there were earlier ones, say that it was undone.
     Say so too if a school of the same name gave the same answer: their lines can't be told apart."""
-    has_double = str(answer) in map(str, answer.meeting.answers.select_related("school"))
-    if has_double or not outbox.take_back(str(answer), about=answer.meeting) or answer.version > 1:
+    has_namesake = str(answer) in map(str, answer.meeting.answers.select_related("school"))
+    if has_namesake or not outbox.take_back(str(answer), about=answer.meeting) or answer.version > 1:
         _tell(f"{answer.school.short_name} withdrew its answer", answer.meeting, by=by)
 
 

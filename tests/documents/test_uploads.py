@@ -338,12 +338,12 @@ def test_a_part_may_repeat_its_name_in_unicode():
     assert checked("sums.xlsx", package({with_names("xl/workbook.xml", "xl/workbook.xml"): "<x/>"}))
 
 
-@pytest.mark.parametrize("summed", [b"", b"<"])
-def test_a_part_cannot_escape_the_check_by_saying_that_it_is_empty(summed):
+@pytest.mark.parametrize("checksum_of", [b"", b"<"])
+def test_a_part_cannot_escape_the_check_by_saying_that_it_is_empty(checksum_of):
     content = io.BytesIO(package({"xl/workbook.xml": "<x/>"}))
     with zipfile.ZipFile(content, "a", zipfile.ZIP_DEFLATED) as file:
         file.writestr(RELS, LINK)
-        file.getinfo(RELS).file_size, file.getinfo(RELS).CRC = 0, zlib.crc32(summed)
+        file.getinfo(RELS).file_size, file.getinfo(RELS).CRC = 0, zlib.crc32(checksum_of)
 
     with pytest.raises(ValidationError, match="is not a XLSX file"):
         checked("sums.xlsx", content.getvalue())
