@@ -14,7 +14,6 @@ from common import separate, untrusted
 
 MOST_BYTES, MOST_UNPACKED, MOST_ROWS = 5_000_000, 100_000_000, 5_100
 MOST_COLUMNS, MOST_SHEETS, MOST_SECONDS = 200, 50, 20
-ZIP = b"PK\x03\x04"
 TOO_MUCH = "The file has more in it than we can read. Save just the sheet you need as a CSV file, then choose that"
 CHOOSE = "Choose a CSV or XLSX file. Most programs offer one as “export”, “download” or “save as”"
 QUOTED = r'(?:^|[{separator}]) *+"((?:[^"]|"")*+)("(?= *+[{separator}\n]))?'
@@ -33,7 +32,7 @@ def tables_of(file, *, keep_width=False):
         raise ValidationError("The file is larger than 5 MB. Choose a smaller one")
     content = file.read()
     untrusted.refuse_password(content)
-    if not content.startswith(ZIP):
+    if not content.startswith(untrusted.ZIP):
         text = untrusted.decode(content)
         if "\0" in text:
             raise ValidationError(CHOOSE)
@@ -48,7 +47,7 @@ def has_hidden_rows(file):
     """Whether a `file` that `tables_of` has read has rows that Excel doesn't show. They're read like any others, as
     openpyxl only says which they are if it loads the whole workbook."""
     file.seek(0)
-    if file.read(len(ZIP)) != ZIP:
+    if file.read(len(untrusted.ZIP)) != untrusted.ZIP:
         return False
     with zipfile.ZipFile(file) as packed:
         sheets = [name for name in set(packed.namelist()) if name.startswith("xl/worksheets/")]
@@ -59,7 +58,7 @@ def separator_of(file):
     """What separates the columns of a `file` that `tables_of` has read; None for a workbook."""
     file.seek(0)
     content = file.read()
-    return None if content.startswith(ZIP) else _separator(untrusted.decode(content))
+    return None if content.startswith(untrusted.ZIP) else _separator(untrusted.decode(content))
 
 
 def rows_of(text, *, keep_width=False):

@@ -3,6 +3,7 @@ nothing in it may run or be loaded from elsewhere when a reader opens it."""
 
 import io
 import re
+import struct
 import unicodedata
 import zipfile
 import zlib
@@ -77,7 +78,7 @@ TOO_LONG = "The file is too long to be checked. Split it, or print it to a new P
 UNUSUAL_PDF = "We can’t check part of this PDF. Print it to a new PDF, then choose that"
 CANT_BE_CHECKED = "We can’t check part of this file. Save it as a PDF, then choose that"
 
-UNREADABLE = (RuntimeError, EOFError, LookupError, OSError, ValueError, zlib.error)
+UNREADABLE = (RuntimeError, EOFError, LookupError, OSError, ValueError, struct.error, zlib.error)
 """What reading a damaged ZIP file raises."""
 MOST_UNPACKED, MOST_XML, MOST_PARTS = 300_000_000, 20_000_000, 10_000
 RUNS = "macro|vba|activex|oleobject|afchunk"
@@ -161,7 +162,7 @@ def check(file):
 
 def _look_inside(content, ending):
     if KINDS[ending].part:
-        _check_package(io.BytesIO(content), KINDS[ending], ending)
+        _check_package(content, KINDS[ending], ending)
     elif ending == "pdf":
         _check_pdf(content)
     else:
@@ -193,48 +194,48 @@ def _is_stored(packed, names):
     return "mimetype" in names and packed.getinfo("mimetype").compress_type == zipfile.ZIP_STORED
 
 
-def _check_package(file, kind, ending):
+def _check_package(content, kind, ending):
     """Raise ValidationError unless the packed file holds what files of its kind hold, and nothing that runs."""
     disguised = ValidationError(DISGUISED.format(ending=ending, kind=ending.upper()))
     try:
-        with zipfile.ZipFile(file) as packed:
+        with zipfile.ZipFile(io.BytesIO(content)) as packed:
             names = set(packed.namelist())
             said = packed.read("mimetype").decode("ascii", "replace") if _is_stored(packed, names) else ""
             if kind.part not in names or said != kind.mimetype:
                 raise disguised
-            _refuse_what_runs(packed, _XMLReader(), ending)
+            _refuse_what_runs(packed, content, _XMLReader(), ending)
     except (zipfile.BadZipFile, expat.ExpatError, *UNREADABLE) as broken:
         raise disguised from broken
 
 
-def _refuse_what_runs(packed, reader, ending=""):
+def _refuse_what_runs(packed, content, reader, ending=""):
     """Raise ValidationError for macros, objects, commands and what is loaded from elsewhere, also in a file that is
-    packed inside: that has no `ending`. Raises BadZipFile for one that would unpack to too much."""
+    packed inside: that has no `ending`. Raises BadZipFile for one that would unpack to too much or hides a part."""
     untrusted.refuse_other_compression(packed)
     parts = packed.infolist()
     names = {part.filename.lower() for part in parts}
     if len(names) < len(parts) or len(parts) > MOST_PARTS or sum(part.file_size for part in parts) > MOST_UNPACKED:
         raise zipfile.BadZipFile("Two parts have one name, or they are too many or unpack to too much")
+    untrusted.refuse_hidden_content(packed, content)
     for part in parts:
-        untrusted.refuse_other_name(part)
-        untrusted.refuse_false_size(packed, part)
         # Some programs read a name like this, and others as it is written.
         name = unquote(part.filename).replace("\\", "/").lstrip("/").lower()
         if name.endswith(".piece"):  # The format allows a part to be split into pieces.
             raise ValidationError(CANT_BE_CHECKED)
-        with packed.open(part) as content:
-            begins = content.read(len(untrusted.OLE))
+        with packed.open(part) as file:
+            begins = file.read(len(untrusted.OLE))
             if begins == untrusted.OLE or _is_macro(name) or _is_macro(part.filename.lower()):
                 raise ValidationError(MACROS)
             # The sheets of a workbook are long, and whatever they load is in the lists of parts.
             if begins and (ending != "xlsx" or name.endswith((".rels", "[content_types].xml"))):
-                content.seek(0)
-                reader.read(content, is_xml=name.endswith((".xml", ".rels")))
-        if begins.startswith(b"PK\x03\x04"):
+                file.seek(0)
+                reader.read(file, is_xml=name.endswith((".xml", ".rels")))
+        if begins.startswith(untrusted.ZIP):
             if not ending or part.file_size > MOST_BYTES:
                 raise ValidationError(MACROS)
-            with zipfile.ZipFile(io.BytesIO(untrusted.unpack(packed, part.filename))) as inner:
-                _refuse_what_runs(inner, reader)
+            inside = untrusted.unpack(packed, part.filename)
+            with zipfile.ZipFile(io.BytesIO(inside)) as inner:
+                _refuse_what_runs(inner, inside, reader)
 
 
 def _is_macro(name):

@@ -349,6 +349,88 @@ def test_a_part_cannot_escape_the_check_by_saying_that_it_is_empty(checksum_of):
         checked("sums.xlsx", content.getvalue())
 
 
+def workbook(part, data, *, large=False, **listed):
+    """A workbook whose last part has `data` as it is, and of which the list of parts says what is `listed`."""
+    content = io.BytesIO(package({"xl/workbook.xml": "<x/>"}))
+    with zipfile.ZipFile(content, "a") as file:
+        with file.open(part, "w", force_zip64=large) as written:
+            written.write(data)
+        for name, value in listed.items():
+            setattr(file.infolist()[-1], name, value)
+    return content.getvalue()
+
+
+def streamed(parts, compression, *, large=False):
+    """A ZIP file from a program that can't go back in what it writes, so that the sizes follow each part."""
+    content = io.BytesIO()
+    with zipfile.ZipFile(Mock(spec=["write", "flush"], write=content.write), "w", compression) as file:
+        for name, data in parts.items():
+            with file.open(name, "w", force_zip64=large) as written:
+                written.write(data)
+    return content.getvalue()
+
+
+def deflated(data):
+    return zlib.compress(data, wbits=-zlib.MAX_WBITS)
+
+
+UNLISTED = package({RELS: LINK}).partition(b"PK\x01\x02")[0]
+EMPTY = {"file_size": 0, "compress_size": 0, "CRC": 0}
+HIDDEN_FROM_PYTHON = {
+    "a header with another size": workbook(RELS, LINK.encode(), **EMPTY),
+    "the same in the field for large sizes": workbook(RELS, LINK.encode(), large=True, **EMPTY),
+    "a header with another name": workbook(with_names("xl/notes.txt", RELS), LINK.encode(), extra=b""),
+    "a stored part that is longer than listed": workbook(RELS, LINK.encode(), file_size=0, CRC=0),
+    "a part before those that are listed": UNLISTED + xlsx("table"),
+    "a part after them": xlsx("table") + UNLISTED,
+    "a part inside one without a size": streamed(
+        {"xl/workbook.xml": b"<x/>", "xl/notes.txt": b"PK\x07\x08" + bytes(12) + UNLISTED}, zipfile.ZIP_STORED
+    ),
+}
+
+
+@pytest.mark.parametrize("content", HIDDEN_FROM_PYTHON.values(), ids=HIDDEN_FROM_PYTHON)
+def test_a_file_that_another_program_would_unpack_differently_is_refused(content):
+    assert zipfile.ZipFile(io.BytesIO(content)).testzip() is None
+
+    with pytest.raises(ValidationError, match="is not a XLSX file"):
+        checked("sums.xlsx", content)
+
+
+def test_a_header_cannot_name_another_compression():
+    content = bytearray(workbook("xl/notes.txt", deflated(OLE)))
+    content[content.rindex(b"PK\x03\x04") + 8] = zipfile.ZIP_DEFLATED
+
+    with pytest.raises(ValidationError, match="is not a XLSX file"):
+        checked("sums.xlsx", bytes(content))
+
+
+def test_a_part_cannot_hide_after_the_end_of_a_compressed_one():
+    def with_rest(rest):
+        listed = {"compress_type": zipfile.ZIP_DEFLATED, "file_size": 4, "CRC": zlib.crc32(b"<x/>")}
+        content = bytearray(workbook("xl/notes.xml", deflated(b"<x/>") + rest, **listed))
+        header = content.index(b"xl/notes.xml") - 30
+        struct.pack_into("<H", content, header + 8, zipfile.ZIP_DEFLATED)
+        struct.pack_into("<L", content, header + 22, 4)
+        return bytes(content)
+
+    assert checked("sums.xlsx", with_rest(bytes(10)))
+    with pytest.raises(ValidationError, match="is not a XLSX file"):
+        checked("sums.xlsx", with_rest(UNLISTED))
+
+
+@pytest.mark.parametrize("large", [False, True])
+@pytest.mark.parametrize("compression", [zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED])
+def test_sizes_may_follow_the_parts(compression, large):
+    parts = {"xl/workbook.xml": b"<x/>", "xl/empty/": b"", "xl/long.txt": bytes(2_500_000)}
+
+    assert checked("sums.xlsx", streamed(parts, compression, large=large))
+
+
+def test_sizes_may_be_in_the_field_for_large_ones():
+    assert checked("sums.xlsx", workbook("xl/notes.xml", b"<x/>", large=True))
+
+
 @pytest.mark.parametrize(
     ("name", "refusal"),
     [("xl/_rels/workbook.xml.rel%73", uploads.LOADS), ("xl/_rels/a.xml.rels/[0].last.piece", uploads.CANT_BE_CHECKED)],
