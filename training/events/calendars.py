@@ -11,13 +11,16 @@ COUNTED_FROM = datetime(2020, 1, 1, tzinfo=UTC)
 """A sequence has 31 bits, which last for 68 years of seconds."""
 
 
-def entry_of(event, *, ticket=None, why=""):
-    """`event` for anyone's calendar, or for the person with `ticket`; with `why`, to remove it.
+def entry_of(event, *, ticket=None, choices=None, why=""):
+    """`event` for anyone's calendar, or for the person with `ticket`; with `why`, to remove it. Passing the ticket's
+    `choices` saves a query.
 
     Programs follow the file with the highest sequence, and whoever cancels may book again. So the sequence is the
     second in which the file was written."""
     course, session = event.course, event.session
-    chosen = [choice.item.line for choice in ticket.choices.for_listing() if not choice.is_waiting] if ticket else []
+    if choices is None:
+        choices = ticket.choices.for_listing() if ticket else []
+    chosen = [choice.item.line for choice in choices if not choice.is_waiting]
     return calendars.event(
         session,
         group=course.group,

@@ -12,10 +12,12 @@ from tests.pages import queries, text
 from tests.training.conftest import draft, now, on, opened
 from tests.training.events.typed import publish
 from tests.training.named_place import place
-from training.models import Course, Place, Session
+from training.models import Course, Place, Session, Ticket
 from training.tickets import actions as tickets
 
 __all__ = ["draft", "now", "on", "opened", "place"]
+
+WORKSHOPS = "10am Phonics (20 places)\n10am Maths (20 places)"
 
 
 def feed_of(user):
@@ -61,12 +63,55 @@ def test_an_event_shows_once_it_is_booked_and_is_not_sent_again_unchanged(cast, 
     assert client.get(address, headers={"If-None-Match": response["ETag"]}).status_code == 304
 
 
-def test_more_places_take_no_more_queries(cast, client, place):
+def test_an_event_has_its_link_to_join_and_the_parts_that_one_chose(cast, client):
+    event = publish(cast.cluster, by=cast.organiser, programme=WORKSHOPS)
+    Session.objects.update(join_link="https://meet.example/a")
+    phonics, maths = event.items.order_by("pk")
+    tickets.book(event, [phonics], by=cast.member)
+    tickets.book(event, [maths], by=cast.sbm)
+
+    (entry,) = icalendar.Calendar.from_ical(client.get(feed_of(cast.member)).content).walk("VEVENT")
+
+    assert entry["DESCRIPTION"] == "10am Phonics (20 places)\nhttps://meet.example/a"
+
+
+def test_an_event_shows_although_one_had_another_at_that_time(cast, client):
+    first, second = (publish(cast.cluster, by=cast.organiser, programme="9am Tea", title=each) for each in "AB")
+    ticket = tickets.book(first, [], by=cast.member)
+    tickets.book(second, [], by=cast.member)
     address = feed_of(cast.member)
+    assert entries(client.get(address)) == [("A", "11 March"), ("B", "11 March")]
+
+    tickets.cancel(ticket)
+
+    assert entries(client.get(address)) == [("B", "11 March")]
+
+
+def test_an_event_does_not_show_while_one_waits_for_a_place(cast, client):
+    event = publish(cast.cluster, by=cast.organiser, programme="9am Tea")
+    for person in cast.sbm, cast.site_manager, cast.member:  # it has two places
+        tickets.book(event, [], by=person)
+
+    assert entries(client.get(feed_of(cast.member))) == []
+
+
+def test_an_event_stays_when_its_tickets_are_deleted(cast, client):
+    tickets.book(publish(cast.cluster, by=cast.organiser, programme="9am Tea"), [], by=cast.member)
+    Ticket.objects.all().delete()
+
+    assert entries(client.get(feed_of(cast.member))) == [("Every child talks", "11 March")]
+
+
+def test_more_places_take_no_more_queries(cast, client, place):
+    def book_on(day):
+        event = publish(cast.cluster, by=cast.organiser, programme=WORKSHOPS, date_day=str(day))
+        tickets.book(event, [event.items.first()], by=cast.member)
+
+    address = feed_of(cast.member)
+    book_on(1)
     one = queries(client, address)
-    for day in range(1, 5):
-        event = publish(cast.cluster, by=cast.organiser, programme="9am Tea", date_day=str(day))
-        tickets.book(event, [], by=cast.member)
+    for day in range(2, 6):
+        book_on(day)
 
     assert queries(client, address) == one <= 12
 
