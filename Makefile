@@ -30,7 +30,9 @@ trials: ## Walk whole years and every page in a browser, let crowds in, kill wor
 	@python3 -m devtools.install --test
 	@$(trials) -m "trial and browser $(dose)"
 	@$(trials) -m "trial and not browser and not alone $(dose)"
+ifneq ($(TRIALS),small)
 	@$(trials) -m alone --numprocesses 0
+endif
 
 bench: ## Measure pages, the ledger, the outbox and the import
 	@python3 -m devtools.install --test

@@ -18,7 +18,7 @@ from tests.browser.axe import PHONE, assert_fits, look
 from tests.browser.clicks import follow, press, stay_and_click
 from tests.factories import PASSWORD
 
-pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.trial, pytest.mark.full_dose, pytest.mark.django_db(transaction=True)]
 PRINCIPAL = "maya@college.example"
 
 

@@ -13,7 +13,7 @@ from outbox.rendering import text_of
 from tests.browser.axe import PHONE, assert_fits, look
 from tests.browser.clicks import follow, go_by, press, stay_and_click
 
-pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.trial, pytest.mark.full_dose, pytest.mark.django_db(transaction=True)]
 
 
 @pytest.fixture

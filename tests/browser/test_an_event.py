@@ -15,7 +15,7 @@ from tests.browser.post_office import calendar_in, link_in
 from training.feedback import actions as feedback
 from training.models import Event, Session
 
-pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.trial, pytest.mark.full_dose, pytest.mark.django_db(transaction=True)]
 
 PROGRAMME = """9am Tea
 11am Twenty words a week, Kasia Nowak, room 4 (24 places)

@@ -17,6 +17,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.mark.trial
+@pytest.mark.full_dose
 def test_schools_share_a_minibus(open_page, sign_in_page, mail, cast):
     owner = sign_in_page(open_page(), cast.lender)
     borrower = sign_in_page(open_page(), cast.sbm)

@@ -15,7 +15,7 @@ from tests.browser import post_office
 from tests.browser.axe import PHONE, assert_summary_links_focus, look
 from tests.browser.clicks import follow, go_by, press, stay_and_click
 
-pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.trial, pytest.mark.full_dose, pytest.mark.django_db(transaction=True)]
 
 COUNT = "addEventListener('click', () => { sessionStorage.presses = Number(sessionStorage.presses || 0) + 1 }, true)"
 

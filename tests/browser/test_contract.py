@@ -11,7 +11,7 @@ from resources.models import Contract
 from tests.browser.axe import PHONE, assert_keyboard_reaches_everything, assert_summary_links_focus, look
 from tests.browser.clicks import follow, press
 
-pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.trial, pytest.mark.full_dose, pytest.mark.django_db(transaction=True)]
 
 
 def test_a_contract_saves_until_a_school_leaves(open_page, sign_in_page, mail, cast):

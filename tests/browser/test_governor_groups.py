@@ -15,7 +15,7 @@ from tests.browser import post_office
 from tests.browser.axe import PHONE, assert_fits, assert_summary_links_focus, look
 from tests.browser.clicks import download, follow, go_by, press, stay_and_click
 
-pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.trial, pytest.mark.full_dose, pytest.mark.django_db(transaction=True)]
 
 PASSWORD = "three words and a tree"
 STRANGER, GOVERNOR = "parent@home.example", "clerk@brooklane.example"

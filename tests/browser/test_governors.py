@@ -13,7 +13,7 @@ from tests.browser.clicks import follow, go_by, press
 from training import actions
 from training.models import Course, Session
 
-pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.trial, pytest.mark.full_dose, pytest.mark.django_db(transaction=True)]
 
 TITLE = "Safeguarding for governors"
 

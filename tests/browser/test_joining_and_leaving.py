@@ -14,7 +14,7 @@ from tests import factories
 from tests.browser.axe import PHONE, look
 from tests.browser.clicks import follow, go_by, press
 
-pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.trial, pytest.mark.full_dose, pytest.mark.django_db(transaction=True)]
 
 
 def test_117_head_teachers_are_invited_from_one_spreadsheet(cast, page, sign_in_page):

@@ -13,7 +13,7 @@ from tests.browser.axe import PHONE, assert_fits, assert_summary_links_focus, lo
 from tests.browser.clicks import download, follow, press, stay_and_click
 from tests.documents.files import EXE, PDF
 
-pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.trial, pytest.mark.full_dose, pytest.mark.django_db(transaction=True)]
 
 
 def test_a_partnership_is_set_up_and_collects_its_fee(open_page, sign_in_page, mail, cast):

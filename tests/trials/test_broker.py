@@ -54,6 +54,7 @@ def another_in_place_of(valkey):
         valkey.kill()
 
 
+@pytest.mark.full_dose
 def test_workers_and_beats_whose_lines_to_the_broker_are_dead_find_the_one_in_its_place(field):
     field.start_worker()
     field.start_beat()

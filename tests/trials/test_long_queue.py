@@ -75,6 +75,7 @@ def emails_read():
         return cursor.fetchone()[0]
 
 
+@pytest.mark.full_dose
 def test_a_text_does_not_wait_for_a_slow_mail_server(own_field):
     own_field.sink.kill()
     own_field.sink.wait()
@@ -94,6 +95,7 @@ def test_a_text_does_not_wait_for_a_slow_mail_server(own_field):
         own_field.wait(lambda: texts, 40, "the text")
 
 
+@pytest.mark.full_dose
 def test_emails_leave_while_other_tasks_keep_the_workers_busy(field):
     field.run("-c", "from tests.trials.app import busy; [busy.delay() for _ in range(10)]").wait()
     field.seed(1).wait()

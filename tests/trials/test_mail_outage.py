@@ -8,7 +8,7 @@ import pytest
 
 from tests.trials.field import FULL, sql
 
-pytestmark = pytest.mark.trial
+pytestmark = [pytest.mark.trial, pytest.mark.full_dose]
 PROBLEMS = "import django; django.setup(); from config import health; print(*health.problems())"
 
 

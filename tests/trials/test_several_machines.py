@@ -19,7 +19,7 @@ from tests.ports import free_port
 from tests.programs import installed
 from tests.trials.field import answers, ask
 
-pytestmark = pytest.mark.trial
+pytestmark = [pytest.mark.trial, pytest.mark.full_dose]
 NGINX = """
 daemon off;
 pid {folder}/nginx.pid;

@@ -14,6 +14,7 @@ from tests.trials.field import ask
 
 pytestmark = [
     pytest.mark.trial,
+    pytest.mark.full_dose,
     pytest.mark.skipif(
         not hasattr(connection.Database, "extensions"), reason="psycopg 3 waits for the database: see docs/adr/0035."
     ),
