@@ -75,6 +75,21 @@ def test_the_iosh_course(open_page, sign_in_page, cast, course):
     see_who_is_certified(sbm, course)
 
 
+@pytest.mark.parametrize("place", ["Place 1", "Place 2"])
+def test_back_and_save_again_reserves_no_second_place_for_the_same_name(page, sign_in_page, cast, course, place):
+    sign_in_page(page, cast.member).goto(course.get_absolute_url())
+    page.get_by_label(place, exact=True).select_option(label="Someone else")
+    page.get_by_label(f"Name and job for {place.lower()}").fill("Sam Fox, caretaker")
+    press(page, "Save")
+    expect(page.get_by_text("Going: Sam Fox")).to_be_visible()
+
+    page.go_back()
+    expect(page.get_by_label("Name and job for place 1")).to_have_value("Sam Fox, caretaker")
+    press(page, "Save")
+
+    assert [each.typed_name for each in course.places.all()] == ["Sam Fox"]
+
+
 def choose(page, place, person, session):
     """Say on the phone who takes a place and on which day."""
     page.get_by_label(place, exact=True).select_option(label=person)

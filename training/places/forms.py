@@ -60,13 +60,16 @@ class NamesForm(SharedForm, forms.Form):
         self.instance, self.school = course, row.school
         super().__init__(*args, **kwargs)
         places = {str(place.pk): place for place in row.places if place.is_held and not place.why_closed}
-        new = {f"new{number}": Place(course=course, school=row.school) for number in range(MOST_NEW)}
         if self.is_bound:  # the rows that the page showed
             shown = [name.removeprefix("person_") for name in self.data if name.startswith("person_")]
-            self.places = {key: place for key, place in (places | new).items() if key in shown}
-            self.has_lost_some = len(self.places) < len(shown)
+            places_shown = {key: place for key, place in places.items() if key in shown}
+            new = [key for key in shown if key.startswith("new")][:MOST_NEW]
+            self.has_lost_some = len(places_shown) + len(new) < len(shown)
         else:
-            self.places = places | dict(list(new.items())[: max(0, min(row.allowed, course.left))])
+            # Empty rows get other names after each reservation, or Back would fill them with those who were just saved.
+            first, number = MOST_NEW * len(row.places), min(MOST_NEW, row.allowed, course.left)
+            places_shown, new = places, [f"new{each}" for each in range(first, first + number)]
+        self.places = places_shown | {key: Place(course=course, school=row.school) for key in new}
         taken = {place.session_id for place in places.values()}
         self.sessions = {
             str(session.pk): session
