@@ -212,16 +212,26 @@ document.addEventListener("change", forgetSuggestedTimes, { capture: true });
 // Leaving a box redraws the preview with its buttons, perhaps before the mouse button is let go. So the box isn't left.
 document.addEventListener("mousedown", (event) => event.target.closest(".send button") && event.preventDefault());
 
+// The button may be pressed from a box for an amount, so the preview doesn't wait until that is left.
+let waitingToPreview;
+document.addEventListener("input", ({ target }) => {
+  if (!target.matches("[data-redraw] [inputmode=decimal]")) return;
+  clearTimeout(waitingToPreview);
+  waitingToPreview = setTimeout(() => target.dispatchEvent(new Event("change", { bubbles: true })), 300);
+});
+for (const type of ["change", "submit"]) addEventListener(type, () => clearTimeout(waitingToPreview));
+
 // A preview that arrives just as its form is sent replaces the pressed button. Chrome then drops the form from its history.
 document.addEventListener("submit", ({ target }) => {
   if (target !== redrawn()) return;
   for (const source of [target, ...target.querySelectorAll(".htmx-request")]) htmx.trigger(source, "htmx:abort");
 });
 
-// Screen readers would say the same warnings again after every change.
+// Screen readers would say the same warnings again after every change. A button that is replaced loses its press.
 document.addEventListener("htmx:before:swap", ({ detail }) => {
   for (const { target, fragment, swapSpec } of detail.tasks) {
     if (target.id === "warnings" && target.textContent === fragment.textContent) swapSpec.style = "none";
+    if (target.matches(".send:has(button:active)")) swapSpec.style = "none";
   }
 });
 

@@ -113,6 +113,36 @@ def test_back_keeps_each_schools_figure_and_does_not_add_the_invoice_twice(seven
     assert SharedInvoice.objects.count() == 1
 
 
+def test_the_sum_beside_the_button_follows_an_amount_before_its_box_is_left(seven, phone):
+    page = phone(seven.organiser)
+    page.goto(reverse("ledger:draft", args=[seven.cluster.slug]))
+    page.get_by_label("What was bought").fill("Coach")
+    box = page.get_by_label("Cost without VAT")
+    box.press_sequentially("700")
+    expect(page.locator("#send")).to_contain_text("£700.00")
+
+    box.press("0")
+
+    expect(page.locator("#send")).to_contain_text("£7,000.00")
+    expect(box).to_be_focused()
+
+
+def test_a_preview_that_arrives_during_the_press_does_not_lose_it(seven, phone):
+    page = phone(seven.organiser)
+    page.goto(reverse("ledger:draft", args=[seven.cluster.slug]))
+    page.get_by_label("What was bought").fill("Coach")
+    page.get_by_label("Cost without VAT").fill("70")
+    expect(page.locator("#send")).to_contain_text("£70.00")
+    page.get_by_role("button", name="Ask 6 schools to agree").hover()
+    page.mouse.down()
+    page.keyboard.press("0")
+    expect(page.locator("#look")).to_contain_text("£100")
+
+    page.mouse.up()
+
+    expect(page.get_by_role("heading", name="Coach")).to_be_visible()
+
+
 def test_choosing_several_payers_opens_their_boxes(seven, phone):
     page = phone(seven.organiser)
     page.goto(reverse("ledger:draft", args=[seven.cluster.slug]))
