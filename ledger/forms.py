@@ -1,7 +1,5 @@
 """Forms of shared invoices."""
 
-from contextlib import suppress
-
 from django import forms
 from django.utils import timezone
 
@@ -20,7 +18,8 @@ Split = SharedInvoice.Split
 SEVERAL = "several"
 AMOUNTS_AND_DAY = ["net_pence", "vat_pence", "subsidy_net_pence", "weights_on"]
 """What a shared invoice keeps beside the fields of its form."""
-ON_THE_INVOICE = ["title", "supplier", "invoice_reference", "net", "vat", "invoiced_on", "delivered_on", "cfr_code"]
+FOR_ANY_GROUP = ["title", "supplier", "invoice_reference", "net", "vat", "invoiced_on", "delivered_on", "cfr_code"]
+FOR_ANY_GROUP += ["split"]
 """The fields that are the same whichever group shares it."""
 SOURCES = {
     Split.EQUAL: "equal shares",
@@ -82,7 +81,7 @@ class InvoiceForm(SharesForm, forms.ModelForm):
         self.paid = list(saved.paid_lines.by_member()) if saved else []
         taking_part = source_of(saved).schools if saved else []
         schools = members_and([*self.shares, *(line.school for line in self.paid), *taking_part], invoice.group)
-        at_first = {"payer": _only_one(schools, schools_of_user), "split": Split.EQUAL}
+        at_first = {"payer": _only_one(schools, schools_of_user), "split": self.initial.get("split") or Split.EQUAL}
         self.former = [] if invoice.is_fee else former_members(invoice.group)
         schools += [school for school in self.former if school not in schools]
         self.fields["split"].choices = Split.choices
@@ -97,13 +96,8 @@ class InvoiceForm(SharesForm, forms.ModelForm):
 
     @classmethod
     def initial_from(cls, sent):
-        """What the invoice says, as initial values, from what the form of another group `sent`."""
-        initial = {}
-        for name in ON_THE_INVOICE:
-            field = cls.base_fields[name]
-            with suppress(forms.ValidationError):
-                initial[name] = field.clean(field.widget.value_from_datadict(sent, {}, name))
-        return initial
+        """Initial values from what the form of another group `sent`, as they were typed."""
+        return {name: cls.base_fields[name].widget.value_from_datadict(sent, {}, name) for name in FOR_ANY_GROUP}
 
     def _add(self, school):
         """Add the row of `school`, ticked at first. Few costs concern partners and leavers, so they aren't."""

@@ -50,3 +50,24 @@ def test_nothing_is_a_mistake_yet_and_a_file_is_asked_for_again(seven, other, si
 
     assert "There is a problem" not in words(moved)
     assert "bus.pdf" in words(moved)
+
+
+def test_the_split_is_kept(seven, other, sign_in):
+    client = sign_in(seven.organiser)
+
+    moved = choose(client, seven, other, **TYPED, split="pupils")
+
+    press(client, moved, "save", payer=key_of(seven.schools[0]))
+    assert SharedInvoice.objects.get().split == "pupils"
+
+
+@pytest.mark.parametrize("split", SharedInvoice.Split.values)
+def test_what_cannot_be_read_is_kept_as_it_was_typed(seven, other, sign_in, split):
+    client = sign_in(seven.organiser)
+
+    moved = choose(client, seven, other, **TYPED | {"vat": "20%", "invoiced_on_month": "13"}, split=split)
+
+    refused = press(client, moved, "save", payer=key_of(seven.schools[0]))
+    assert 'value="20%"' in text(refused)
+    assert 'value="13"' in text(refused)
+    assert not SharedInvoice.objects.exists()
