@@ -380,6 +380,15 @@ class Recharge(models.Model):
         included = sorted((each for each in self.includes.all() if each.is_in_other_total), key=lambda each: each.pk)
         return [row for each in included for row in (*each.others_in_total(), each)]
 
+    def added_by_others(self, payments):
+        """The pence by which other recharges have raised what is paid of this one, negative if they lowered it. 0 if
+        it was cancelled, or is wholly paid with another. `payments` are all of its own."""
+        paid = sum(each.amount_pence for each in payments if each.confirmed_at and not each.undone_at)
+        total = self.left_pence + paid
+        if self.cancelled_at or (self.included_in_id and not total):
+            return 0
+        return self.payable_pence - total if self.payable_pence < 0 else total - self.payable_pence
+
     @property
     def paid_with(self):
         """The recharge with which it is paid: itself, unless it is included in another."""

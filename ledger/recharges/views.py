@@ -171,11 +171,12 @@ def _who_is_reminded(recharges):
 )
 def recharge(request, recharge):
     """What is owed, how it is paid, and the payments so far."""
-    rows = recharge.payments.select_related("recorded_by", "confirmed_by").order_by("pk")
+    rows = list(recharge.payments.select_related("recorded_by", "confirmed_by").order_by("pk"))
     context = {
         "recharge": recharge,
         "payments": rows,
         "to_confirm": payments.asked_to_confirm_for([recharge], request.user),
+        "added_pence": recharge.added_by_others(rows),
         "included": recharge.includes.for_listing(),
         "pdf_title": document.title_of(recharge),
         "schools": _whose_books(recharge, request.user),

@@ -150,7 +150,7 @@ def test_late_payers_beyond_the_first_batch_are_reminded_too(seven, time_machine
     assert Recharge.objects.filter(reminded_at__isnull=False).count() == 6
 
 
-def test_small_amounts_wait_for_the_next_recharge_if_the_group_agreed(seven):
+def test_small_amounts_wait_for_the_next_recharge_if_the_group_agreed(seven, sign_in):
     decision = factories.decision(seven.cluster, seven.organiser)
     terms = PaymentTerms(group=seven.cluster, small_up_to_pence=500, decision=decision)
     set_terms(terms, seen=1, by=seven.organiser)
@@ -161,6 +161,9 @@ def test_small_amounts_wait_for_the_next_recharge_if_the_group_agreed(seven):
 
     assert following.left_pence == 17_857 + 200
     assert Recharge.objects.get(pk=small.pk).included_in == following
+    client = sign_in(seven.heads[1])
+    assert "Added £2.00 from other recharges Left to pay £180.57" in words(client.get(following.get_absolute_url()))
+    assert "Deducted" not in words(client.get(small.get_absolute_url()))
     with pytest.raises(ValidationError, match=f"This is paid with {following.reference}"):
         record(small, reference="J1", by=seven.heads[1])
     with pytest.raises(ValidationError, match="Choose the decision"):
@@ -472,6 +475,23 @@ def test_a_journal_that_gives_money_back_says_how_much_is_left_of_it(seven):
 
     assert "Settled with other recharges £50.00" in paper
     assert "To be moved −£50.00" in paper.replace("-£", "−£")
+
+
+@pytest.mark.parametrize("is_confirmed", [False, True])
+def test_the_pages_of_a_recharge_and_its_credit_say_what_was_set_against_the_other(seven, sign_in, is_confirmed):
+    invoice, client = seven.issued(net_pence=210_000, vat_pence=0), sign_in(seven.heads[1])
+    recharge = invoice.recharges.get(debtor_school=seven.schools[1])
+    payment = record(recharge, pence=28_000, reference="J1", by=seven.heads[1])
+    if is_confirmed:
+        confirm_payment(payment, by=seven.heads[0])
+    assert "Deducted" not in words(client.get(recharge.get_absolute_url()))
+
+    change = seven.issued(correct(invoice, totals=(140_000, 0), parts=seven.parts, reason="Less", by=seven.organiser))
+
+    credit = change.recharges.get(debtor_school=seven.schools[1])
+    deducted = "Deducted £20.00, settled with other recharges"
+    assert f"Amount £300.00 {deducted}" in words(client.get(recharge.get_absolute_url()))
+    assert f"Amount £100.00 {deducted} Left to pay £80.00" in words(client.get(credit.get_absolute_url()))
 
 
 def test_a_page_that_was_open_does_not_reopen_books_that_were_closed_meanwhile(seven, sign_in):
