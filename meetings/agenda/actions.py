@@ -22,11 +22,11 @@ from outbox import actions as outbox
 
 WITH_MINUTES = re.compile(
     r"""(\W*\w.*?) [\s,:;(–-]+ (?<!\d[–-]) (?!\d\ minutes(?<=(?:term|part)\ \d\ minutes))
-    (?:\d?[05][–-])? (\d{1,3}) \ ?min(?:s|utes?)? \)?\.?""",
+    (?: (\d) \ ?(?-i:h|hrs?|[Hh]ours?) ,?\ ?(?:and\ )? | \d?[05][–-] )? (\d{1,3}) \ ?min(?:s|utes?)? \)?\.?""",
     re.IGNORECASE | re.VERBOSE,
 )
-"""A line that ends in "10 min" or "(10-15 mins)", but not in "2025-26 minutes" or "Term 1 minutes"."""
-ABOUT_MINUTES = re.compile(r"\b(?:by|for|of|than|to) \d+ ?min\w*\.?$", re.IGNORECASE)
+"""A line that ends in "10 min", "1 hr 30 min" or "(10-15 mins)", but not in "2025-26 minutes" or "Term 1 minutes"."""
+ABOUT_MINUTES = re.compile(r"\b(?:by|for|of|than|to) (?:\d ?h\w*,? ?(?:and )?)?\d+ ?min\w*\.?$", re.IGNORECASE)
 """In "Extend the day by 15 minutes" they belong to the words."""
 PAPERS = "Papers to read"
 """The item for papers that come with the booking."""
@@ -58,7 +58,10 @@ def with_papers_item(lines):
 def _text_and_minutes(line):
     line = without_bullet(line)
     found = not ABOUT_MINUTES.search(line) and WITH_MINUTES.fullmatch(line)
-    return found.groups() if found else (line, None)
+    if not found:
+        return line, None
+    text, hours, minutes = found.groups()
+    return text, 60 * int(hours or 0) + int(minutes)
 
 
 def _is_next_after(meeting, former):

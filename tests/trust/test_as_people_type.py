@@ -135,6 +135,20 @@ def test_the_minutes_of_an_earlier_meeting_are_not_how_long_an_item_takes(cast):
     ]
 
 
+def test_an_item_may_take_hours_and_minutes(cast):
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, "2027-02-11")
+    longer_day = "Extend the day by 1 hour 15 minutes"
+
+    agenda.write(meeting, ["Trips - 1 hr 30 min", "Year 6 (2 hours and 5 minutes)", "Year 1 HR 10 min", longer_day])
+
+    assert list(meeting.agenda.values_list("text", "minutes")) == [
+        ("Trips", 90),
+        ("Year 6", 125),
+        ("Year 1 HR", 10),
+        (longer_day, None),
+    ]
+
+
 @pytest.mark.parametrize(
     ("field", "text", "meant"),
     [
