@@ -14,8 +14,10 @@ ZIP = b"PK\x03\x04"
 """How a ZIP file begins, and each of its parts."""
 HEADER = struct.Struct("<6xHH8xLLHH")
 """A part's own header: flags, compression, packed size, size, and the lengths of its name and of its extra fields."""
-SIZES_FOLLOW = 0x08
-"""The flag of a part whose sizes come after its content. Its header may give 0 for them."""
+IS_ENCRYPTED, SIZES_FOLLOW = 0x01, 0x08
+"""Flags of a part. If its sizes come after its content, its header may give 0 for them."""
+TOO_LARGE = 0xFFFFFFFF
+"""Stands for a size or a position that is given in a larger field elsewhere."""
 LARGE_SIZES, UNICODE_NAME = 0x0001, 0x7075
 """The ids of two extra fields."""
 
@@ -36,25 +38,33 @@ def refuse_other_compression(packed):
 def refuse_hidden_content(packed, content):
     """Raise BadZipFile if another program might unpack something else from `content` than Python does. Python goes by
     the list of parts at the end of a ZIP file. Others read it from the front, and go by each part's own header."""
-    end = 0
-    for part in sorted(packed.infolist(), key=lambda part: part.header_offset):
-        if not content.startswith(ZIP, part.header_offset) or content.find(ZIP, end) != part.header_offset:
+    parts, end = sorted(packed.infolist(), key=lambda part: part.header_offset), 0
+    if sum(part.compress_size for part in parts) > len(content):
+        raise zipfile.BadZipFile("The parts are longer than the file")
+    for part in parts:
+        if part.header_offset < 0 or content.find(ZIP, end) != part.header_offset:
             raise zipfile.BadZipFile("A part isn't listed, or lies inside another")
-        flags, compression, *sizes, name_length, extra_length = HEADER.unpack_from(content, part.header_offset)
-        start = part.header_offset + HEADER.size + name_length + extra_length
-        extra, data = content[start - extra_length : start], content[start : start + part.compress_size]
-        _refuse_other_name(part, extra)
-        _refuse_other_sizes(part, sizes, extra, may_be_zero=flags & SIZES_FOLLOW)
-        if compression != part.compress_type:
-            raise zipfile.BadZipFile("A part's header names another compression")
-        if compression == zipfile.ZIP_DEFLATED:
-            end = start + _deflated_length(part, data)
-        elif len(data) != part.file_size:
-            raise zipfile.BadZipFile("A part has a false size")
-        else:  # Without a size in the header, other programs guess where it ends, and may find a part inside it.
-            end = start if flags & SIZES_FOLLOW else start + len(data)
-    if ZIP in content[end:]:
-        raise zipfile.BadZipFile("A part isn't listed")
+        end = _end_of(part, content)
+    (list_begins,) = struct.unpack_from("<16xL", content, content.rindex(b"PK\x05\x06"))
+    if ZIP in content[end:] or (parts and list_begins not in (content.find(b"PK\x01\x02", end), TOO_LARGE)):
+        raise zipfile.BadZipFile("A part isn't listed, or there are two lists")
+
+
+def _end_of(part, content):
+    """Where a program that reads from the front may look for the part after this one."""
+    flags, compression, *sizes, name_length, extra_length = HEADER.unpack_from(content, part.header_offset)
+    start = part.header_offset + HEADER.size + name_length + extra_length
+    end, extra = start + part.compress_size, content[start - extra_length : start]
+    _refuse_other_name(part, extra)
+    _refuse_other_sizes(part, *sizes, extra, flags)
+    if compression != part.compress_type or flags & IS_ENCRYPTED:
+        raise zipfile.BadZipFile("A part's header says that it's packed in another way")
+    if compression == zipfile.ZIP_DEFLATED and (part.compress_size or flags & SIZES_FOLLOW):
+        return start + _deflated_length(part, content[start:end])
+    is_marked = content.startswith(b"PK\x07\x08" + part.CRC.to_bytes(4, "little"), end)
+    if part.compress_size != part.file_size or (flags & SIZES_FOLLOW and not is_marked):
+        raise zipfile.BadZipFile("A part has a false size")
+    return start if flags & SIZES_FOLLOW else end  # without a size, they may take it to end anywhere before that mark
 
 
 def _refuse_other_name(part, extra):
@@ -63,13 +73,14 @@ def _refuse_other_name(part, extra):
         raise zipfile.BadZipFile("A part has more than one name")
 
 
-def _refuse_other_sizes(part, sizes, extra, *, may_be_zero):
-    large = [struct.unpack_from("<QQ", field)[::-1] for field in _fields(extra, LARGE_SIZES)]
-    for pair in [sizes, *large]:
-        for given, listed in zip(pair, (part.compress_size, part.file_size), strict=True):
-            is_elsewhere = given == 0xFFFFFFFF and large and pair is sizes
-            if given != listed and not is_elsewhere and not (given == 0 and may_be_zero):
-                raise zipfile.BadZipFile("A part's header gives another size")
+def _refuse_other_sizes(part, packed_size, size, extra, flags):
+    packed_sizes, sizes = {packed_size}, {size}
+    for field in _fields(extra, LARGE_SIZES):
+        size, packed_size = struct.unpack_from("<QQ", field)
+        packed_sizes, sizes = (packed_sizes - {TOO_LARGE}) | {packed_size}, (sizes - {TOO_LARGE}) | {size}
+    unknown = {0} if flags & SIZES_FOLLOW else set()
+    if not (packed_sizes <= {part.compress_size, *unknown} and sizes <= {part.file_size, *unknown}):
+        raise zipfile.BadZipFile("A part's header gives another size")
 
 
 def _fields(extra, wanted):
@@ -90,7 +101,7 @@ def _deflated_length(part, data):
     while piece and size <= part.file_size:
         size += len(piece)
         piece = b"" if inflater.eof else inflater.decompress(inflater.unconsumed_tail, 1_000_000)
-    if size != part.file_size or piece or (data and not inflater.eof):
+    if size != part.file_size or not inflater.eof:
         raise zipfile.BadZipFile("A part has a false size")
     return len(data) - len(inflater.unused_data)
 

@@ -109,6 +109,8 @@ REFUSED = {
 """What no attribute in the XML of an Office or OpenDocument file may say, in capitals or not, by the refusal."""
 BASIC = re.compile(r"(basic|scripts)/.*(?<!/)(?<!/script-l[bc]\.xml)", re.IGNORECASE | re.DOTALL)
 """The macros of an OpenDocument file, without the lists of them, which may be empty."""
+UNCLEAR_NAME = re.compile(r"\.piece\Z|[\0-\x1f\x7f]|;\d*\Z|(\A|/)\.\.?(/|\Z)")
+"""A part that is split into pieces, as the format allows, or from whose name some programs drop something."""
 MODULE = "http://openoffice.org/2000/script}module"
 """The element that holds such a macro, whatever its part is called."""
 SCRIPT = re.compile(
@@ -220,12 +222,12 @@ def _refuse_what_runs(packed, content, reader, ending=""):
     for part in parts:
         # Some programs read a name like this, and others as it is written.
         name = unquote(part.filename).replace("\\", "/").lstrip("/").lower()
-        if name.endswith(".piece"):  # The format allows a part to be split into pieces.
-            raise ValidationError(CANT_BE_CHECKED)
         with packed.open(part) as file:
             begins = file.read(len(untrusted.OLE))
             if begins == untrusted.OLE or _is_macro(name) or _is_macro(part.filename.lower()):
                 raise ValidationError(MACROS)
+            if UNCLEAR_NAME.search(name):
+                raise ValidationError(CANT_BE_CHECKED)
             # The sheets of a workbook are long, and whatever they load is in the lists of parts.
             if begins and (ending != "xlsx" or name.endswith((".rels", "[content_types].xml"))):
                 file.seek(0)

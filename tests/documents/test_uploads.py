@@ -360,13 +360,15 @@ def workbook(part, data, *, large=False, **listed):
     return content.getvalue()
 
 
-def streamed(parts, compression, *, large=False):
+def streamed(parts, compression, *, large=False, **listed):
     """A ZIP file from a program that can't go back in what it writes, so that the sizes follow each part."""
     content = io.BytesIO()
     with zipfile.ZipFile(Mock(spec=["write", "flush"], write=content.write), "w", compression) as file:
         for name, data in parts.items():
             with file.open(name, "w", force_zip64=large) as written:
                 written.write(data)
+        for name, value in listed.items():
+            setattr(file.infolist()[-1], name, value)
     return content.getvalue()
 
 
@@ -382,6 +384,10 @@ HIDDEN_FROM_PYTHON = {
     "a header with another name": workbook(with_names("xl/notes.txt", RELS), LINK.encode(), extra=b""),
     "a stored part that is longer than listed": workbook(RELS, LINK.encode(), file_size=0, CRC=0),
     "a part before those that are listed": UNLISTED + xlsx("table"),
+    "a part of no length whose content follows": streamed(
+        {"xl/workbook.xml": b"<x/>", RELS: LINK.encode()}, zipfile.ZIP_STORED, **EMPTY
+    ),
+    "the same, compressed": streamed({"xl/workbook.xml": b"<x/>", RELS: LINK.encode()}, zipfile.ZIP_DEFLATED, **EMPTY),
     "a part after them": xlsx("table") + UNLISTED,
     "a part inside one without a size": streamed(
         {"xl/workbook.xml": b"<x/>", "xl/notes.txt": b"PK\x07\x08" + bytes(12) + UNLISTED}, zipfile.ZIP_STORED
@@ -397,9 +403,27 @@ def test_a_file_that_another_program_would_unpack_differently_is_refused(content
         checked("sums.xlsx", content)
 
 
-def test_a_header_cannot_name_another_compression():
+def test_a_file_cannot_have_two_lists_of_parts():
+    parts, mark, end = xlsx("table").partition(b"PK\x05\x06")
+    number, size, begins = struct.unpack_from("<6xHLL", end)
+    large_end = struct.pack("<4sQ2H2L4Q", b"PK\x06\x06", 44, 45, 45, 0, 0, number, number, size, begins)
+    large_end += struct.pack("<4sLQL", b"PK\x06\x07", 0, len(parts), 1)
+    assert checked("sums.xlsx", parts + large_end + mark + end)
+
+    with pytest.raises(ValidationError, match="is not a XLSX file"):
+        checked("sums.xlsx", parts + large_end + mark + end[:12] + struct.pack("<LH", 30, 0))
+
+
+@pytest.mark.parametrize("name", [f"{RELS};1", f"{RELS}\x01", f"{RELS}/."])
+def test_a_part_cannot_have_a_name_that_other_programs_shorten(name):
+    with pytest.raises(ValidationError, match="can’t check part"):
+        checked("sums.xlsx", package({"xl/workbook.xml": "<x/>", name: LINK}))
+
+
+@pytest.mark.parametrize(("at", "value"), [(8, zipfile.ZIP_DEFLATED), (6, 1)], ids=["compressed", "encrypted"])
+def test_a_header_cannot_say_that_its_part_is_packed_in_another_way(at, value):
     content = bytearray(workbook("xl/notes.txt", deflated(OLE)))
-    content[content.rindex(b"PK\x03\x04") + 8] = zipfile.ZIP_DEFLATED
+    content[content.rindex(b"PK\x03\x04") + at] = value
 
     with pytest.raises(ValidationError, match="is not a XLSX file"):
         checked("sums.xlsx", bytes(content))
