@@ -212,14 +212,24 @@ document.addEventListener("change", forgetSuggestedTimes, { capture: true });
 // Leaving a box redraws the preview with its buttons, perhaps before the mouse button is let go. So the box isn't left.
 document.addEventListener("mousedown", (event) => event.target.closest(".send button") && event.preventDefault());
 
-// The button may be pressed from a box for an amount, so the preview doesn't wait until that is left.
+// The button may be pressed straight from a box for an amount, a day or a time, so the preview follows the typing.
 let waitingToPreview;
-document.addEventListener("input", ({ target }) => {
-  if (!target.matches("[data-redraw] [inputmode=decimal]")) return;
+function previewSoon(source) {
   clearTimeout(waitingToPreview);
-  waitingToPreview = setTimeout(() => target.dispatchEvent(new Event("change", { bubbles: true })), 300);
+  waitingToPreview = setTimeout(() => source.dispatchEvent(new Event("change", { bubbles: true })), 400);
+}
+document.addEventListener("input", ({ target }) => {
+  if (target.matches("[data-redraw] :is([inputmode], [name=start], [name=end])")) previewSoon(target);
 });
 for (const type of ["change", "submit"]) addEventListener(type, () => clearTimeout(waitingToPreview));
+
+// A preview may move or replace the button, which would lose a press that is under way. So it's asked for again later.
+document.addEventListener("htmx:before:swap", (event) => {
+  const source = event.detail.ctx.sourceElement;
+  if (!source.matches("[hx-trigger^=change]") || !document.querySelector(".send button:active")) return;
+  event.preventDefault();
+  previewSoon(source);
+});
 
 // A preview that arrives just as its form is sent replaces the pressed button. Chrome then drops the form from its history.
 document.addEventListener("submit", ({ target }) => {
@@ -227,11 +237,10 @@ document.addEventListener("submit", ({ target }) => {
   for (const source of [target, ...target.querySelectorAll(".htmx-request")]) htmx.trigger(source, "htmx:abort");
 });
 
-// Screen readers would say the same warnings again after every change. A button that is replaced loses its press.
+// Screen readers would say the same again after every change.
 document.addEventListener("htmx:before:swap", ({ detail }) => {
   for (const { target, fragment, swapSpec } of detail.tasks) {
-    if (target.id === "warnings" && target.textContent === fragment.textContent) swapSpec.style = "none";
-    if (target.matches(".send:has(button:active)")) swapSpec.style = "none";
+    if (target.matches("#warnings, #so-far") && target.textContent === fragment.textContent) swapSpec.style = "none";
   }
 });
 

@@ -48,6 +48,19 @@ def test_a_minibus_is_booked_with_four_presses_on_a_phone(open_page, sign_in_pag
     expect(page.get_by_role("main")).to_contain_text("Waiting for approval")
 
 
+def test_the_time_beside_the_button_follows_a_box_before_it_is_left(open_page, sign_in_page, cast):
+    minibus = Resource.objects.create(owner=cast.brook_lane, kind="vehicle", name="Minibus", offered_by=cast.lender)
+    minibus.shared_with.add(cast.cluster)
+    page = sign_in_page(open_page(PHONE), cast.sbm)
+    page.goto(f"{minibus.get_absolute_url()}?date={a_tuesday()}&start=9am&end=10am")
+    expect(page.locator("#sum")).to_contain_text("9am to 10am")
+
+    page.locator("#id_end").fill("9:30")
+
+    expect(page.locator("#sum")).to_contain_text("9am to 9:30am")
+    expect(page.locator("#id_end")).to_be_focused()
+
+
 def a_tuesday():
     """A Tuesday three weeks ahead, or four if that is a bank holiday."""
     day = timezone.localdate() + timedelta(weeks=3)

@@ -127,7 +127,8 @@ def test_the_sum_beside_the_button_follows_an_amount_before_its_box_is_left(seve
     expect(box).to_be_focused()
 
 
-def test_a_preview_that_arrives_during_the_press_does_not_lose_it(seven, phone):
+@pytest.mark.parametrize("slides_off", [False, True])
+def test_a_preview_that_arrives_during_a_press_waits_until_it_is_over(seven, phone, slides_off):
     page = phone(seven.organiser)
     page.goto(reverse("ledger:draft", args=[seven.cluster.slug]))
     page.get_by_label("What was bought").fill("Coach")
@@ -136,11 +137,14 @@ def test_a_preview_that_arrives_during_the_press_does_not_lose_it(seven, phone):
     page.get_by_role("button", name="Ask 6 schools to agree").hover()
     page.mouse.down()
     page.keyboard.press("0")
-    expect(page.locator("#look")).to_contain_text("£100")
+    for _ in range(2):  # the second is asked for once the first has been put aside
+        page.wait_for_event("request", lambda request: "net=700" in (request.post_data or ""))
 
+    if slides_off:
+        page.mouse.move(0, 0)
     page.mouse.up()
 
-    expect(page.get_by_role("heading", name="Coach")).to_be_visible()
+    expect(page.locator("#send" if slides_off else "h1")).to_contain_text("£700.00" if slides_off else "Coach")
 
 
 def test_choosing_several_payers_opens_their_boxes(seven, phone):
