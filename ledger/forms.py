@@ -18,8 +18,17 @@ Split = SharedInvoice.Split
 SEVERAL = "several"
 AMOUNTS_AND_DAY = ["net_pence", "vat_pence", "subsidy_net_pence", "weights_on"]
 """What a shared invoice keeps beside the fields of its form."""
-FOR_ANY_GROUP = ["title", "supplier", "invoice_reference", "net", "vat", "invoiced_on", "delivered_on", "cfr_code"]
-FOR_ANY_GROUP += ["split"]
+FOR_ANY_GROUP = [
+    "title",
+    "supplier",
+    "invoice_reference",
+    "net",
+    "vat",
+    "invoiced_on",
+    "delivered_on",
+    "cfr_code",
+    "split",
+]
 """The fields that are the same whichever group shares it."""
 SOURCES = {
     Split.EQUAL: "equal shares",

@@ -382,10 +382,11 @@ class Recharge(models.Model):
 
     def added_by_others(self, payments):
         """The pence by which other recharges have raised what is paid of this one, negative if they lowered it. 0 if
-        it was cancelled, or is wholly paid with another. `payments` are all of its own."""
+        it was cancelled, is paid with another, or is now paid the other way. `payments` are all of its own."""
         paid = sum(each.amount_pence for each in payments if each.confirmed_at and not each.undone_at)
         total = self.left_pence + paid
-        if self.cancelled_at or (self.included_in_id and not total):
+        is_paid_with_another = self.included_in_id and (self.included_in_id > self.pk or not total)
+        if self.cancelled_at or is_paid_with_another or total * self.payable_pence < 0:
             return 0
         return self.payable_pence - total if self.payable_pence < 0 else total - self.payable_pence
 

@@ -170,6 +170,23 @@ def test_small_amounts_wait_for_the_next_recharge_if_the_group_agreed(seven, sig
         set_terms(PaymentTerms(group=factories.cluster(), small_up_to_pence=500), seen=1, by=seven.organiser)
 
 
+def test_the_rest_of_a_small_amount_that_is_carried_forward_is_not_called_deducted(seven, sign_in):
+    decision = factories.decision(seven.cluster, seven.organiser)
+    set_terms(PaymentTerms(group=seven.cluster, small_up_to_pence=500, decision=decision), seen=1, by=seven.organiser)
+    small = seven.issued(net_pence=1_400, vat_pence=0).recharges.get(debtor_school=seven.schools[1])
+    confirm_payment(record(small, pence=180, reference="J1", by=seven.heads[1]), by=seven.heads[0])
+
+    seven.issued()
+
+    shown = words(sign_in(seven.heads[1]).get(small.get_absolute_url()))
+    assert "Paid with" in shown
+    assert "Deducted" not in shown
+
+
+def test_a_credit_that_a_debt_has_outgrown_is_not_called_deducted():
+    assert Recharge(route="journal", net_pence=-500, left_pence=10).added_by_others([]) == 0
+
+
 def test_a_small_amount_that_is_cancelled_comes_off_the_recharge_that_included_it(seven, emails_to):
     decision = factories.decision(seven.cluster, seven.organiser)
     set_terms(PaymentTerms(group=seven.cluster, small_up_to_pence=500, decision=decision), seen=1, by=seven.organiser)
