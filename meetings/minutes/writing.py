@@ -1,15 +1,17 @@
 """The buttons of the page on which minutes are written, and the decision or action that is open there.
 
 Every button is called "do". Its value says what for: "here-44" and "away-44" for a school, "decision-12" for a new
-decision about an item, "decision-12-5" to change one, "action-12" and so on.
+decision about an item, "decision-12-5" to change one, "action-12" and so on. A new one gets a name of its own when it
+opens, such as "decision-12-new3fa9", so that Back finds it once it's saved.
 """
 
 import re
+import secrets
 from dataclasses import dataclass
 from time import time
 
 from django import forms
-from django.core.cache import cache
+from django.core.cache import cache, caches
 from django.core.exceptions import ValidationError
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
@@ -18,6 +20,7 @@ from django.utils.functional import cached_property
 
 from clusters import members
 from clusters.models import School
+from common.pages import DAY
 from common.validators import FURTHEST_AHEAD
 from meetings.attendance import actions as attendance
 from meetings.decisions import actions as decisions
@@ -27,7 +30,7 @@ from meetings.minutes.forms import DecisionForm, FollowupForm
 from meetings.models import AgendaItem, Decision, Followup
 from meetings.terms import closures
 
-LINE = re.compile(r"(?P<kind>decision|action)-(?P<item>\d{1,18})(-(?P<row>\d{1,18}))?")
+LINE = re.compile(r"(?P<kind>decision|action)-(?P<item>\d{1,18})(-(?P<row>\d{1,18})|-new[0-9a-f]{1,16})?")
 NOTE = re.compile(r"note-(\d{1,18})")
 JUST_NOW = 120  # seconds
 
@@ -78,7 +81,10 @@ class DraftLine:
                 self._actions.change(self.row, **self.form.cleaned_data, by=by)
             else:
                 self.row = self._actions.record(self.item.meeting, item=self.item, **self.form.cleaned_data, by=by)
-                self.name = f"{self.name.partition('-')[0]}-{self.item.pk}-{self.row.pk}"
+                saved_as = f"{self.name.partition('-')[0]}-{self.item.pk}-{self.row.pk}"
+                if "-new" in self.name:
+                    caches["forms"].set(self.name, saved_as, DAY)
+                self.name = saved_as
         except ValidationError as refusal:
             self.form.add_error(None, refusal)
         except Decision.DoesNotExist, Followup.DoesNotExist:
@@ -93,6 +99,8 @@ class DraftLine:
 
 def line_of(meeting, name, sent=None):
     """The DraftLine that `name` says, as it was `sent`; None if there is none."""
+    if not sent and "-new" in name and LINE.fullmatch(name):
+        name = caches["forms"].get(name, name)
     said = LINE.fullmatch(name)
     item = said and meeting.agenda.accepted().filter(pk=said["item"]).first()
     if not item:
@@ -180,8 +188,9 @@ def follow_button(meeting, sent, *, by):
     address = page + add_typed(meeting, sent, by=by)
     if what == "finish":
         return reverse("meetings:send_minutes", args=[meeting.pk])
-    if LINE.fullmatch(sent["do"]):
-        return f"{page}?line={sent['do']}#id_line-text"  # which puts the cursor there
+    if line := LINE.fullmatch(sent["do"]):
+        name = sent["do"] if line["row"] else f"{line['kind']}-{line['item']}-new{secrets.token_hex(4)}"
+        return f"{page}?line={name}#id_line-text"  # which puts the cursor there
     if what in ("here", "away") and about.isdecimal():
         attendance.record(meeting, get_object_or_404(School, pk=about[:18]), is_here=what == "here", by=by)
     elif what == "drop" and about.isdecimal():

@@ -209,6 +209,20 @@ def test_a_line_that_is_removed_twice_is_removed_once(cast, begun, page, sign_in
     assert not begun.decisions.exists()
 
 
+@pytest.mark.parametrize(("kind", "rows"), [("decision", "decisions"), ("action", "followups")])
+def test_back_opens_a_new_line_as_the_one_that_was_saved(cast, begun, page, sign_in, kind, rows):
+    client, button = sign_in(cast.organiser), f"{kind}-{begun.agenda.first().pk}"
+    opened = press(client, client.get(page), do=button)
+    for _ in range(2):
+        saved = press(client, opened, do="save", **{"line-text": "The fee is £200"})
+
+    back = client.get(opened.wsgi_request.get_full_path())
+    press(client, back, do="save", **{"line-text": "The fee is £250"})
+    press(client, press(client, saved, do=button), do="save", **{"line-text": "We meet at Moss Bank"})
+
+    assert [each.text for each in getattr(begun, rows).order_by("pk")] == ["The fee is £250", "We meet at Moss Bank"]
+
+
 def test_the_action_of_someone_who_has_left_can_be_corrected(cast, begun, page, sign_in):
     client, item, today = sign_in(cast.organiser), begun.agenda.first(), timezone.localdate()
     followup = followups.record(begun, item=item, text="Get qoutes", owner=cast.member, due_on=today, by=cast.organiser)
