@@ -3,7 +3,7 @@
 import re
 from collections import defaultdict
 from dataclasses import dataclass, field
-from datetime import date
+from datetime import date, timedelta
 
 from accounts.models import User
 from common.forms import MONTHS
@@ -17,12 +17,15 @@ WHO_AND_WHEN = re.compile(r"([Aa]ll \w+|(Mrs?|Ms|Dr)\.? [A-Z]\w+|[A-Z]\w+ (and|&
 """What says nothing of the task: "All heads", "Mr Jones", "Jane and Sarah by half term"."""
 TITLES = {"Mr", "Mrs", "Ms", "Miss", "Mx", "Dr"}
 BY = re.compile(
-    r",?\s*\bby\s+(?:\w+day\s+)?(?P<day>\d{1,2})(?:st|nd|rd|th)?"
+    r",?\s*\bby\s+(?!(?:1/[2-5]|2/3|3/4)(?!\d|[/.]\d))"  # but not "by 1/3", which may be a third
+    r"(?:\w+day\s+)?(?P<day>\d{1,2})(?:st|nd|rd|th)?"
     rf"(?:\s+(?P<name>{'|'.join(f'{month[:3]}(?:{month[3:]})?' for month in MONTHS)}|sept)"
-    r"|(?:/(?!2 an? )|\.(?=\d\d?\.\d))(?P<month>\d{1,2}))\b"  # but not "by 1/2 a day" or "by 1.5"
+    r"|(?:/|\.(?=\d\d?\.\d))(?P<month>\d{1,2}))\b"  # but not "by 1.5"
     r"(?:(?:[\s/.]+20|[/.])(?P<year>\d\d)\b)?",
     re.IGNORECASE,
 )
+JUST_PAST = timedelta(days=60)
+"""A day this soon before the meeting isn't taken for next year's: "Chase the return that was due by 18 December"."""
 MOST_SUGGESTIONS = 100
 """Nobody confirms more on one page. What follows stays in the notes."""
 NUMBERED = re.compile(r"^[\s\d.)•*–-]+")
@@ -108,15 +111,16 @@ def _action(item, found, last_sentence, rows, day):
     """(the Suggestion, whether it holds all that follows "Action"). What is to be done stands behind the names or
     before them: "Ask for quotes. Action: Moss Bank, by 15 January"."""
     by, what = BY.search(found["what"]), BY.sub("", found["what"])
+    due_on = _day_of(by, after=day) if by else None
     owner, called = _person_in(what, rows)
     name = re.escape(called).replace("'", "['’]")
     rest = re.sub(rf"\b{name}(?!\w)", "", what).strip(" ,.:–-()") if called else what.strip(" ,.")
     if len(rest.split()) > 1 and not (found["before"].strip() and WHO_AND_WHEN.fullmatch(rest)):
-        text, has_the_words = BY.sub("", found["what"], count=1).strip(" ,."), True  # a second date stays in it
+        text = BY.sub("", found["what"], count=1) if due_on else found["what"]  # a second date stays in it
+        text, has_the_words = text.strip(" ,."), True
     else:
         text = found["before"].strip(" ,(") or last_sentence or rest
         has_the_words = rest in text and len(BY.findall(found["what"])) <= 1
-    due_on = _day_of(by, after=day) if by else None
     has_it_all = has_the_words and len(text) <= LONGEST_ACTION and bool(due_on or not by)
     return Suggestion(item, text[:LONGEST_ACTION], True, owner, due_on), has_it_all
 
@@ -144,14 +148,14 @@ def _beginnings(name):
 
 
 def _day_of(found, *, after):
-    """The day that was found; without a year, the first one from the meeting on."""
+    """The day that was found; without a year, the first one from the meeting on. None if it has just passed."""
     months = [month[:3] for month in MONTHS]
     month = months.index(found["name"][:3].lower()) + 1 if found["name"] else int(found["month"])
-    for year in [2000 + int(found["year"])] if found["year"] else (after.year, after.year + 1):
+    for year in [2000 + int(found["year"])] if found["year"] else (after.year - 1, after.year, after.year + 1):
         try:
             day = date(year, month, int(found["day"]))
         except ValueError:
             continue  # 29 February may be in the next
-        if day >= after:
-            return day
+        if day >= after - JUST_PAST:
+            return day if day >= after else None
     return None

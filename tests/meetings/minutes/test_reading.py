@@ -45,7 +45,8 @@ def test_lines_become_notes_decisions_and_actions(cast, begun):
     ("said", "day"),
     [
         ("by 15 January", date(2027, 1, 15)),
-        ("by 3rd Jan", date(2028, 1, 3)),
+        ("by 3rd Nov", date(2027, 11, 3)),
+        ("by 3rd Jan", None),  # it has just passed
         ("by 1/2/2027", date(2027, 2, 1)),
         ("by 31 February", None),
         ("by the way", None),
@@ -57,6 +58,12 @@ def test_days_are_found_as_people_write_them(begun, said, day):
     read = reading.read([f"Action: Ask for quotes, {said}"], items, [], day=date(2027, 1, 14))
 
     assert read.suggestions[0].due_on == day
+
+
+def test_in_the_autumn_january_is_next_years(begun):
+    read = reading.read(["Action: Get quotes by 3rd Jan"], list(begun.agenda.accepted()), [], day=date(2027, 11, 4))
+
+    assert read.suggestions[0].due_on == date(2028, 1, 3)
 
 
 def test_what_was_found_is_put_right_before_it_is_added(cast, sign_in, begun):
@@ -214,6 +221,10 @@ def test_not_every_action_is_one(begun, line):
         ("Send the dates. Action: Mr Jones, by 3 Sept", "Send the dates.", date(2027, 9, 3)),
         ("Send the dates. Action: All heads, by 29.01.27", "Send the dates.", date(2027, 1, 29)),
         ("Action: Lengthen it by 1/2 a day", "Lengthen it by 1/2 a day", None),
+        ("Action: Cut agency spend by 1/3.", "Cut agency spend by 1/3", None),
+        ("Action: Cut agency spend by 1/3/27", "Cut agency spend", date(2027, 3, 1)),
+        ("Action: Cut agency spend by 12/3", "Cut agency spend", date(2027, 3, 12)),
+        ("Action: Chase what was due by 18 December", "Chase what was due by 18 December", None),
     ],
 )
 def test_what_is_to_be_done_and_by_when(begun, line, says, due_on):
