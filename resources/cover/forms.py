@@ -6,7 +6,7 @@ from crispy_forms.layout import Row
 from django import forms
 
 from common.forms import Choice, DateField, Details, FormLayout, IfAsked
-from common.hours import may_be_early, read_working_hours
+from common.hours import in_the_evening, in_the_morning, may_be_early, read_working_hours
 from meetings.terms import closures
 from resources.forms import RateField, TimeForm, ask_which_school
 from resources.models import CoverRequest, Work
@@ -64,13 +64,8 @@ class AskForm(TimeForm):
 
     def clean(self):
         cleaned = self.cleaned_data
-        is_one_day = cleaned.get("last_day") in (None, cleaned.get("date"))  # otherwise "6pm" to "8" may be overnight
-        typed = self["start"].data, self["end"].data
-        if is_one_day and cleaned.get("start") and cleaned.get("end"):
-            if cleaned["end"] < cleaned["start"] and may_be_early(*typed):
-                self.add_error("start", "Add am or pm to the start time")
-            else:
-                cleaned["start"], cleaned["end"] = read_working_hours(*typed)
+        if cleaned.get("start") and cleaned.get("end"):
+            self._read_hours(cleaned["start"], cleaned["end"])
         cleaned = super().clean()
         if cleaned.get("date") and cleaned.get("last_day") and cleaned["last_day"] - cleaned["date"] > LONGEST:
             self.add_error("last_day", "You can ask for up to 6 months of cover. Check the year")
@@ -79,6 +74,19 @@ class AskForm(TimeForm):
         self.instance.set_rate(cleaned.get("rate_pence"), usual if vat is None else vat)
         cleaned["vat_percent"] = self.instance.vat_percent
         return cleaned
+
+    def _read_hours(self, start, end):
+        """Settle or ask what was meant by times without am or pm. Over several days, "6pm" to "8" may be overnight."""
+        cleaned, typed = self.cleaned_data, (self["start"].data, self["end"].data)
+        if cleaned.get("last_day") in (None, cleaned.get("date")):
+            if end < start and may_be_early(*typed):
+                self.add_error("start", "Add am or pm to the start time")
+            else:
+                cleaned["start"], cleaned["end"] = read_working_hours(*typed)
+        elif in_the_morning(start, typed[0]) != start:
+            self.add_error("start", "Add am or pm to the start time")
+        elif end <= start < in_the_evening(end, typed[1]):
+            self.add_error("end", "Add am or pm to the end time")
 
 
 class AcceptForm(forms.Form):

@@ -71,6 +71,9 @@ def ask_cover(request, group):
         schools=own,
         titles=titles_held(group),
     )
+    if request.POST.get("step") == "edit":  # it may come unfinished from the form for another of their schools
+        for name in set(form.errors) - {"qualification"}:
+            del form.errors[name]
     return form_page(
         request,
         form,

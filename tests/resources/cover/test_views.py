@@ -8,7 +8,7 @@ from meetings.terms.models import ClosedDay
 from resources.cover import actions
 from resources.models import CoverRequest, SupplyPerson
 from tests import factories
-from tests.pages import confirm, press, queries, send, submit, text, words
+from tests.pages import confirm, hidden, press, queries, send, submit, text, words
 from tests.resources.helpers import at, boxes, certify, page
 
 TYPED = boxes("date", "14 1 2027") | {
@@ -51,6 +51,38 @@ def test_an_evening_needs_one_pm_and_a_night_ends_in_the_morning(cast, sign_in, 
 
     asked = CoverRequest.objects.order_by("pk").values_list("starts_at", "ends_at")
     assert list(asked) == [(at(14, 19), at(14, 21)), (at(14, 22), at(15, 8))]
+
+
+@pytest.mark.parametrize(("start", "end", "which"), [("4pm", "7", "end"), ("6:30", "3", "start")])
+def test_over_several_days_a_time_that_could_be_either_needs_am_or_pm(cast, sign_in, third, ask, start, end, which):
+    client, typed = sign_in(cast.member), boxes("date", "12 1 2027") | boxes("last_day", "14 1 2027")
+
+    refused = press(client, client.get(ask), **typed, work="caretaker", start=start, end=end)
+
+    assert f"Add am or pm to the {which} time" in text(refused)
+    assert not CoverRequest.objects.exists()
+    press(client, refused, start="8", end="11")
+    assert CoverRequest.objects.values_list("starts_at", "ends_at").get() == (at(12, 8), at(14, 11))
+
+
+def test_what_was_entered_is_kept_for_another_of_ones_schools(cast, sign_in, third, ask):
+    willow = factories.school("Willow Primary School")
+    south = factories.cluster("South cluster", willow, factories.school("Dale Primary School"))
+    factories.post(cast.sbm, willow, "sbm")
+    client, other = sign_in(cast.sbm), page("ask_cover", south)
+    opened = client.get(ask)
+    assert f'name="step" value="edit" formaction="{other}"' in text(opened)
+    typed = boxes("date", "19 1 2027") | {"start": "9", "end": "12", "location": "Office", "note": "Year 2"}
+
+    moved = client.post(other, hidden(opened) | typed | {"step": "edit"})
+
+    assert "Ask for cover at Willow" in words(moved)
+    assert "There is a problem" not in words(moved)
+    assert "has changed" not in words(moved)
+    assert not CoverRequest.objects.exists()
+    confirm(client, press(client, moved, work="caretaker"))
+    asked = CoverRequest.objects.values_list("school", "starts_at", "ends_at", "note").get()
+    assert asked == (willow.pk, at(19, 9), at(19, 12), "Year 2")
 
 
 @pytest.mark.parametrize(("start", "end", "hours"), [("6", "8am", (6, 8)), ("3", "7", (15, 19)), ("5", "6", (17, 18))])
