@@ -177,10 +177,15 @@ def _sent(request):
 def _follow(sent, former, usual, *, by):
     """Where the form still says what the `former` group usually does, let it say the same of the new one."""
     before, after = (each.form(by=by).initial for each in (former, usual))
-    for name in ("title", "time", "where", "host_school", "place", "join_link"):
-        # No group meets at another group's school.
-        if name == "host_school" or sent.get(name) == str(before[name] or ""):
-            sent[name] = str(after[name] or "")
+    names = {"title", "time", "where", "host_school", "place", "join_link"}
+    following = {name for name in names if sent.get(name) == str(before[name] or "")}
+    venue = {"host_school", "place"}
+    if sent.get("host_school") not in ("", *(str(school.pk) for school in usual.schools)):
+        following.add("host_school")  # no group meets at another group's school
+    elif not venue <= following:
+        following -= venue  # a room belongs to its host
+    for name in following:
+        sent[name] = str(after[name] or "")
 
 
 def _page(request, form, act, *, preview, **page):

@@ -351,6 +351,24 @@ def test_another_group_brings_its_own_schools_and_habits(cast, sign_in, booking)
     )
 
 
+@pytest.mark.parametrize("host", ["moss_bank", "brook_lane", None])
+def test_another_group_keeps_a_place_that_was_typed_together_with_its_host(cast, sign_in, booking, host):
+    other = factories.partnership("All", factories.school("Abbey Primary School"), cast.moss_bank, cast.brook_lane)
+    factories.post(cast.organiser, other, Job.ORGANISER)
+    client, host = sign_in(cast.organiser), host and getattr(cast, host)
+
+    shown = press(
+        client, client.get(booking), "look", group=other.slug, host_school=host.pk if host else "", place="The library"
+    )
+    press(client, shown, "save")
+
+    assert Meeting.objects.values_list("group", "host_school", "place").get() == (
+        other.pk,
+        host and host.pk,
+        "The library",
+    )
+
+
 def test_without_javascript_another_group_is_shown_before_anyone_is_invited(cast, sign_in, booking):
     other = factories.cluster("South cluster", factories.school("Dale Primary School"))
     factories.post(cast.organiser, other, Job.ORGANISER)
