@@ -250,6 +250,20 @@ def test_changing_an_item_after_another_was_removed_leaves_the_order(cast, draft
     assert ("".join(lines(meeting)), item.minutes) == (items[1:], 10)
 
 
+def test_going_back_to_change_an_item_again_does_not_add_its_paper_twice(cast, sign_in, meeting):
+    client, item = sign_in(cast.organiser), meeting.agenda.create(text="Buses", position=9)
+    address = page("change_item", item)
+    opened = client.get(address)
+    press(client, opened, paper=upload("week.txt", b"Monday"))
+    back = {"visit_key": opened.context["visit_key"]}  # as static/portal.js restores it
+
+    stopped = press(client, client.get(address), **back, minutes="10", paper=upload("week.txt", b"Monday"))
+
+    assert "already saved a paper with this form" in words(stopped)
+    press(client, client.get(address), **back, minutes="10", paper=[])
+    assert list(item.papers.values_list("title", "item__minutes")) == [("week", 10)]
+
+
 def test_changing_an_item_of_an_agenda_with_gaps_leaves_the_order(cast, draft, sign_in):
     meeting = meetings_actions.schedule(draft(), agenda=list("ABCD"), by=cast.organiser)
     meeting.agenda.filter(text="A").delete()  # as releases before 1.14.8 did, without numbering the others anew
