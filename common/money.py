@@ -7,7 +7,7 @@ NEGATIVE = re.compile(rf"{MINUS}£[\d,.]*\d")
 """Such an amount in a text. Browsers may break a line between its two signs, unless its markup forbids that."""
 LARGEST = 10**11
 """In pence. A thousand million pounds: more than any school is asked for, and less than the database can hold."""
-TYPED = re.compile(r"(?P<sign>[-−]?)(?P<pounds>\d{1,3}(?:,\d{3})+|\d*)(?:\.(?P<pence>\d*))?")
+TYPED = re.compile(r"(?P<sign>[-−]?)(?P<pounds>(?!0,)\d{1,3}(?:,\d{3})+|\d*)(?:\.(?P<pence>\d*))?")
 SPACE = re.compile(r"(?<![\d\s])\s+|\s+(?![\d\s])|\s(?=\d{3}\b)")
 """Spaces to ignore. The one in "12 50" stays, so that it's refused: it may stand for a decimal point."""
 

@@ -13,6 +13,7 @@ from clusters import history
 from clusters.models import Group
 from clusters.permissions.table import Permission
 from common import editing
+from common.forms import MONTHS
 from common.wording import count, without_bullet
 from documents.text import text_of
 from meetings.agenda.models import AgendaItem, Paper, View
@@ -20,14 +21,19 @@ from meetings.invited import who_booked, who_may_see, who_runs
 from meetings.models import Meeting
 from outbox import actions as outbox
 
+HOURS = r"\ ?(?:hours?|(?-i:h|[Hh]rs?))\ ?(?:and\ )?"  # but "HR" is human resources
 WITH_MINUTES = re.compile(
-    r"""(\W*\w.*?) [\s,:;(–-]+ (?<!\d[–-]) (?!\d\ minutes(?<=(?:term|part)\ \d\ minutes))
-    (?: (\d) \ ?(?-i:h|hrs?|[Hh]ours?) ,?\ ?(?:and\ )? | \d?[05][–-] )? (\d{1,3}) \ ?min(?:s|utes?)? \)?\.?""",
+    r"(\W*\w.*?) [\s,:;(–-]+ (?<!\d[–-]) (?!\d\ minutes(?<=(?:term|part)\ \d\ minutes))"
+    rf"(?: (\d){HOURS} | \d?[05][–-] )? (\d{{1,3}}) \ ?min(?:s|utes?)? \)?\.?",
     re.IGNORECASE | re.VERBOSE,
 )
 """A line that ends in "10 min", "1 hr 30 min" or "(10-15 mins)", but not in "2025-26 minutes" or "Term 1 minutes"."""
-ABOUT_MINUTES = re.compile(r"\b(?:by|for|of|than|to) (?:\d ?h\w*,? ?(?:and )?)?\d+ ?min\w*\.?$", re.IGNORECASE)
-"""In "Extend the day by 15 minutes" they belong to the words."""
+ABOUT_MINUTES = re.compile(
+    rf"\b(?:(?:by|for|of|than|to) (?:\d{HOURS})?\d+ ?min\w*"
+    rf"|(?:back|forward|{'|'.join(MONTHS)}) \d+ minutes)\.?$",
+    re.IGNORECASE,
+)
+"""In "Extend the day by 15 minutes" and "Approve December 18 minutes" they belong to the words."""
 PAPERS = "Papers to read"
 """The item for papers that come with the booking."""
 

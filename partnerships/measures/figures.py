@@ -18,7 +18,7 @@ WITHOUT_VALUE = {
     "supp": Figure.Status.SUPPRESSED,
     "c": Figure.Status.SUPPRESSED,
 }
-THOUSANDS = re.compile(r",(?=\d{3}(?!\d))")
+THOUSANDS = re.compile(r"(?<!\b0),(?=\d{3}(?!\d))")
 LARGEST = Decimal(10) ** 9
 
 

@@ -135,18 +135,25 @@ def test_the_minutes_of_an_earlier_meeting_are_not_how_long_an_item_takes(cast):
     ]
 
 
-def test_an_item_may_take_hours_and_minutes(cast):
+@pytest.mark.parametrize(
+    ("line", "words", "minutes"),
+    [
+        ("Trips - 1 hr 30 min", "Trips", 90),
+        ("TRIPS (2 HOURS AND 5 MINUTES)", "TRIPS", 125),
+        ("Year 1 HR 10 min", "Year 1 HR", 10),
+        ("Cover for 2 HLTAs 10 mins", "Cover for 2 HLTAs", 10),
+        ("Directed time: 5 hours, 10 min", "Directed time: 5 hours", 10),
+        ("Extend the day by 1 hour 15 minutes", "Extend the day by 1 hour 15 minutes", None),
+        ("Move lunch forward 15 minutes", "Move lunch forward 15 minutes", None),
+        ("Approve December 18 minutes", "Approve December 18 minutes", None),
+    ],
+)
+def test_how_long_an_item_takes_is_told_from_its_words(cast, line, words, minutes):
     meeting = factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, "2027-02-11")
-    longer_day = "Extend the day by 1 hour 15 minutes"
 
-    agenda.write(meeting, ["Trips - 1 hr 30 min", "Year 6 (2 hours and 5 minutes)", "Year 1 HR 10 min", longer_day])
+    agenda.write(meeting, [line])
 
-    assert list(meeting.agenda.values_list("text", "minutes")) == [
-        ("Trips", 90),
-        ("Year 6", 125),
-        ("Year 1 HR", 10),
-        (longer_day, None),
-    ]
+    assert meeting.agenda.values_list("text", "minutes").get() == (words, minutes)
 
 
 @pytest.mark.parametrize(
@@ -166,7 +173,8 @@ def test_a_single_box(field, text, meant):
 
 
 @pytest.mark.parametrize(
-    ("field", "text"), [(PoundsField(), "12 50"), (EmailField(), "ann@b.uk; Office <office@b.uk>")]
+    ("field", "text"),
+    [(PoundsField(), "12 50"), (PoundsField(), "0,125"), (EmailField(), "ann@b.uk; Office <office@b.uk>")],
 )
 def test_what_may_mean_two_things_is_refused(field, text):
     with pytest.raises(ValidationError):

@@ -126,6 +126,9 @@ def test_a_comparator_that_is_renamed_keeps_its_figures(lead, page, progress_8):
 
 def test_a_comma_only_separates_thousands():
     assert read("1,250", decimals=0).value == 1250
+    assert read("10,000,000", decimals=0).value == 10_000_000
+    with pytest.raises(ValidationError, match="must be a number"):
+        read("-0,125", decimals=3)
     with pytest.raises(ValidationError, match="must be a number"):
         read("94,2", decimals=1)
 
