@@ -64,6 +64,8 @@ form.addEventListener("htmx:after:request", ({ target, detail: { ctx } }) => {
 // A decision or an action that is open, as the page showed it. Once the minutes have gone out a change tells people, so
 // only "Save" saves it.
 const line = new Map([...form.querySelectorAll("[data-is-draft] [name^=line-]")].map((field) => [field, field.value]));
+// Back fetches it as it's saved by then. The browser would put in what the page showed when it was left.
+for (const field of line.keys()) field.autocomplete = "off";
 
 // Safari gives the focus to the box that the address names, but puts no caret into it.
 addEventListener("pageshow", () => {

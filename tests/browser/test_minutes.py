@@ -243,3 +243,20 @@ def test_notes_are_still_saved_after_someone_else_removes_an_item(cast, open_pag
 
     expect(page.locator(f"[name=base-{right.pk}]")).to_have_value("The gate is shut.", timeout=15_000)
     assert Note.objects.get().text == "The gate is shut."
+
+
+@pytest.mark.parametrize("way_out", ["Save", "a link"])
+def test_back_shows_a_new_decision_as_it_was_saved_and_changes_that_one(cast, page, sign_in_page, meeting, way_out):
+    sign_in_page(page, cast.organiser).goto(reverse("meetings:write_minutes", args=[meeting.pk]))
+    press(page, "Decision")
+    box = page.locator("#id_line-text")
+    box.fill("The fee is £200")
+    go_by(page.locator(".capture--new button" if way_out == "Save" else ".kicker a").first)
+    expect_soon(meeting.decisions.exists)
+
+    page.go_back()
+
+    expect(box).to_have_value("The fee is £200")
+    box.fill("The fee is £250")
+    press(page, "Finish and send")
+    assert [decision.text for decision in meeting.decisions.all()] == ["The fee is £250"]
