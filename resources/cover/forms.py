@@ -62,6 +62,11 @@ class AskForm(TimeForm):
         self.initial |= usual | initial
         ask_which_school(self, schools)
 
+    @property
+    def as_typed(self):
+        """What was sent, without the school, as initial values for the form of another."""
+        return {field.name: field.data for field in self if field.name != "school"}
+
     def clean(self):
         cleaned = self.cleaned_data
         if cleaned.get("start") and cleaned.get("end"):
@@ -83,9 +88,9 @@ class AskForm(TimeForm):
                 self.add_error("start", "Add am or pm to the start time")
             else:
                 cleaned["start"], cleaned["end"] = read_working_hours(*typed)
-        elif in_the_morning(start, typed[0]) != start:
+        elif in_the_morning(start, typed[0]) != start or start < in_the_evening(start, typed[0]) < end:
             self.add_error("start", "Add am or pm to the start time")
-        elif end <= start < in_the_evening(end, typed[1]):
+        elif end <= start < in_the_evening(end, typed[1]) or in_the_morning(end, typed[1]) < end <= start:
             self.add_error("end", "Add am or pm to the end time")
 
 

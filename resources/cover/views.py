@@ -71,9 +71,14 @@ def ask_cover(request, group):
         schools=own,
         titles=titles_held(group),
     )
-    if request.POST.get("step") == "edit":  # it may come unfinished from the form for another of their schools
-        for name in set(form.errors) - {"qualification"}:
-            del form.errors[name]
+    day, warnings = form.initial["date"], []
+    if request.POST.get("step") == "school":  # pressed on the form for another of their schools
+        request.session[f"cover:{group.pk}"] = form.as_typed
+        return redirect(f"{request.path}?typed=yes")
+    if "typed" in request.GET:
+        form.initial |= request.session.get(f"cover:{group.pk}", {})
+        if (title := form.initial.get("qualification")) and not form.fields["qualification"].valid_value(title):
+            warnings.append(f"Nobody in {group} is recorded as holding {title}, so you can’t ask for it here.")
     return form_page(
         request,
         form,
@@ -83,9 +88,10 @@ def ask_cover(request, group):
         adds="a request for cover",
         lead=f"Schools of {group} that could help are asked, the nearest first. The first to accept sends someone.",
         template="resources/cover/ask.html",
-        people=SupplyPerson.objects.of_group(group).agreed().on(form.initial["date"]),
-        day=form.initial["date"],
-        listed_for=f"Supply and specialist staff for {dates.near_day(form.initial['date'])}",
+        people=SupplyPerson.objects.of_group(group).agreed().on(day),
+        day=day,
+        listed_for=f"Supply and specialist staff for {dates.near_day(day)}",
+        warnings=warnings,
         told=_asked(to_ask, by=request.user)["told"] if to_ask else None,
         refusal=actions.NOBODY_TO_ASK.format(group) if len(own) == 1 and not to_ask else "",
         button="Ask them now",

@@ -53,7 +53,10 @@ def test_an_evening_needs_one_pm_and_a_night_ends_in_the_morning(cast, sign_in, 
     assert list(asked) == [(at(14, 19), at(14, 21)), (at(14, 22), at(15, 8))]
 
 
-@pytest.mark.parametrize(("start", "end", "which"), [("4pm", "7", "end"), ("6:30", "3", "start")])
+@pytest.mark.parametrize(
+    ("start", "end", "which"),
+    [("4pm", "7", "end"), ("10pm", "6", "end"), ("6:30", "3", "start"), ("7", "9pm", "start")],
+)
 def test_over_several_days_a_time_that_could_be_either_needs_am_or_pm(cast, sign_in, third, ask, start, end, which):
     client, typed = sign_in(cast.member), boxes("date", "12 1 2027") | boxes("last_day", "14 1 2027")
 
@@ -71,18 +74,22 @@ def test_what_was_entered_is_kept_for_another_of_ones_schools(cast, sign_in, thi
     factories.post(cast.sbm, willow, "sbm")
     client, other = sign_in(cast.sbm), page("ask_cover", south)
     opened = client.get(ask)
-    assert f'name="step" value="edit" formaction="{other}"' in text(opened)
+    assert f'name="step" value="school" formaction="{other}"' in text(opened)
     typed = boxes("date", "19 1 2027") | {"start": "9", "end": "12", "location": "Office", "note": "Year 2"}
+    typed |= {"qualification": "First aid", "school": cast.moss_bank.pk, **boxes("last_day", "20 1 2027")}
 
-    moved = client.post(other, hidden(opened) | typed | {"step": "edit"})
+    moved = client.post(other, hidden(opened) | typed | {"step": "school"}, follow=True)
 
+    assert moved.wsgi_request.method == "GET"  # so that Back finds it
+    assert hidden(moved)["visit_key"] != hidden(opened)["visit_key"]
+    assert "Nobody in South cluster is recorded as holding First aid" in words(moved)
     assert "Ask for cover at Willow" in words(moved)
     assert "There is a problem" not in words(moved)
     assert "has changed" not in words(moved)
     assert not CoverRequest.objects.exists()
     confirm(client, press(client, moved, work="caretaker"))
     asked = CoverRequest.objects.values_list("school", "starts_at", "ends_at", "note").get()
-    assert asked == (willow.pk, at(19, 9), at(19, 12), "Year 2")
+    assert asked == (willow.pk, at(19, 9), at(20, 12), "Year 2")
 
 
 @pytest.mark.parametrize(("start", "end", "hours"), [("6", "8am", (6, 8)), ("3", "7", (15, 19)), ("5", "6", (17, 18))])
