@@ -223,6 +223,7 @@ def test_not_every_action_is_one(begun, line):
         ("Action: Lengthen it by 1/2 a day", "Lengthen it by 1/2 a day", None),
         ("Action: Cut agency spend by 1/3.", "Cut agency spend by 1/3", None),
         ("Action: Cut agency spend by 1/3/27", "Cut agency spend", date(2027, 3, 1)),
+        ("Ask for quotes. Action: Mr Jones, by 1/3", "Ask for quotes.", date(2027, 3, 1)),
         ("Action: Cut agency spend by 12/3", "Cut agency spend", date(2027, 3, 12)),
         ("Action: Chase what was due by 18 December", "Chase what was due by 18 December", None),
     ],
