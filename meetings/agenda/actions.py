@@ -29,11 +29,14 @@ WITH_MINUTES = re.compile(
 )
 """A line that ends in "10 min", "1 hr 30 min" or "(10-15 mins)", but not in "2025-26 minutes" or "Term 1 minutes"."""
 ABOUT_MINUTES = re.compile(
-    rf"\b(?:(?:by|for|of|than|to) (?:\d{HOURS})?\d+ ?min\w*"
-    rf"|(?:back|forward|{'|'.join(MONTHS)}) \d+ minutes)\.?$",
-    re.IGNORECASE,
+    rf"""\b(?: (?:by|for|of|than|to)\ (?:\d{HOURS})? \d+\ ?min\w*
+    | \d{HOURS},\ ?\d+\ ?min\w*\)?
+    | (?:move|put|bring)\ .*\ (?:back|forward)\ \d+\ minutes
+    | (?<!in\ )(?<!for\ )(?:{"|".join(MONTHS)})\ \d+\ minutes )\.?$""",
+    re.IGNORECASE | re.VERBOSE,
 )
-"""In "Extend the day by 15 minutes" and "Approve December 18 minutes" they belong to the words."""
+"""Where the minutes belong to the words, or may: "Extend the day by 15 minutes", "Directed time: 5 hours, 10 min",
+"Move lunch forward 15 minutes", "Approve December 18 minutes"."""
 PAPERS = "Papers to read"
 """The item for papers that come with the booking."""
 
@@ -188,7 +191,7 @@ def change(item, *, place=None, paper=None, seen, by):
         gave_views = who_may_see(meeting, [view.given_by for view in item.views.select_related("given_by")])
         line = f"{by} changed “{before}”{to_new} on the agenda"
         outbox.tell(line, to=[*who_booked(meeting), *gave_views], about=meeting, by=by)
-    if paper:
+    if paper and not _has_already(item, paper):
         _store(item, paper, by=by)
 
 
@@ -297,6 +300,15 @@ def renumber(items):
         if item.position != position:
             item.position = position
             item.save(update_fields=["position"])
+
+
+def _has_already(item, upload):
+    """Whether the same file is one of the item's papers. After Back, a browser still has it chosen."""
+    for paper in item.papers.filter(file_name=upload.name, size=upload.content.size):
+        with paper.file.open() as file:
+            if file.read() == b"".join(upload.content.chunks()):
+                return True
+    return False
 
 
 def _store(item, upload, *, by):

@@ -79,7 +79,6 @@ def change_item(request, item):
         title="Change the item",
         about="meetings/agenda/_papers.html",
         papers=item.papers.all(),
-        adds="a paper" if request.FILES or request.method == "GET" else "",
         refusal=item.meeting.why_closed,
         instead=("Take it off the agenda", lambda _: redirect("meetings:remove_item", item.pk), ""),
         back=item.meeting,
