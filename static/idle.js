@@ -11,6 +11,7 @@ function startAgain() {
 
 function wasSeen() {
   startAgain();
+  // This also drops the earlier pages that Chrome keeps in spite of "no-store", so that Back fetches them afresh.
   otherTabs.postMessage("");
 }
 

@@ -223,10 +223,16 @@ document.addEventListener("input", ({ target }) => {
 });
 for (const type of ["change", "submit"]) addEventListener(type, () => clearTimeout(waitingToPreview));
 
+// In Firefox a button isn't `:active` once "mousedown" is prevented, as it is above.
+let isHeld;
+for (const type of ["pointerdown", "pointerup", "pointercancel", "contextmenu"]) {
+  addEventListener(type, ({ target }) => (isHeld = type === "pointerdown" && target.closest(".send button")));
+}
+
 // A preview may move or replace the button, which would lose a press that is under way. So it's asked for again later.
 document.addEventListener("htmx:before:swap", (event) => {
   const source = event.detail.ctx.sourceElement;
-  if (!source.matches("[hx-trigger^=change]") || !document.querySelector(".send button:active")) return;
+  if (!source.matches("[hx-trigger^=change]") || !(isHeld || document.querySelector(".send button:active"))) return;
   event.preventDefault();
   previewSoon(source);
 });

@@ -147,6 +147,22 @@ def test_a_preview_that_arrives_during_a_press_waits_until_it_is_over(seven, pho
     expect(page.locator("#send" if slides_off else "h1")).to_contain_text("£700.00" if slides_off else "Coach")
 
 
+def test_a_preview_also_waits_for_a_button_that_is_held_but_not_active(seven, phone):
+    """That is how Firefox has it."""
+    page = phone(seven.organiser)
+    page.goto(reverse("ledger:draft", args=[seven.cluster.slug]))
+    button = page.locator("#send .btn--go").element_handle()
+    button.dispatch_event("pointerdown")
+    page.get_by_label("Cost without VAT").fill("700")
+    for _ in range(2):
+        page.wait_for_event("request", lambda request: "net=700" in (request.post_data or ""))
+    assert button.is_visible()
+
+    button.dispatch_event("pointerup")
+
+    expect(page.locator("#send")).to_contain_text("£700.00")
+
+
 def test_choosing_several_payers_opens_their_boxes(seven, phone):
     page = phone(seven.organiser)
     page.goto(reverse("ledger:draft", args=[seven.cluster.slug]))
