@@ -1,5 +1,6 @@
 """A list of people to invite, and what must be asked about it."""
 
+import re
 from collections import Counter
 
 from django import forms
@@ -15,6 +16,14 @@ from clusters.people.forms import NameField
 from clusters.permissions.table import BOARD, SOLE, Job, job_name
 from common.forms import EmailField
 from common.wording import comparable, has_last_name
+
+NO_NAME = re.compile(r"\W*(vacant|vacancy|tb[acd]|n/a|unknown|to be (confirmed|appointed))\W*", re.IGNORECASE)
+
+
+def _check_name(name):
+    """Raises ValidationError for what can't be someone's name, such as "Vacant"."""
+    if NO_NAME.fullmatch(NameField(required=False).clean(name)):
+        raise ValidationError("That isn’t a name. If nobody has the role yet, delete that row")
 
 
 class InvitationsForm(ListForm):
@@ -44,7 +53,7 @@ class InvitationsForm(ListForm):
     def ask_about(self, person):
         super().ask_about(person)
         try:
-            NameField(required=False).clean(person.name)
+            _check_name(person.name)
         except ValidationError as error:
             self.fields[f"name-{person.number}"] = NameField(
                 label=f"What is the name of {person.email or 'this person'}?",
@@ -59,10 +68,12 @@ class InvitationsForm(ListForm):
                 error_messages={"required": f"Choose {person.called}’s role, or leave them out"},
             )
         if not person.has_email:
-            self.fields[f"email-{person.number}"] = EmailField(
+            name = f"email-{person.number}"
+            self.fields[name] = EmailField(
                 label=f"What is {person.called}’s email address?",
-                required=False,
+                required=bool(person.email) and name not in self.data,  # so that a mistyped one is asked about once
                 help_text=f"{list_says(person.email)}. Leave it empty to leave them out",
+                error_messages={"required": f"Enter {person.called}’s email address, or continue without them"},
             )
 
     def others_accounts(self):

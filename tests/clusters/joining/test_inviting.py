@@ -137,6 +137,30 @@ def test_nobody_becomes_head_teacher_because_their_role_is_not_known(cast, schoo
     assert "Send 1 invitation?" in text(checked)
 
 
+@pytest.mark.parametrize("address", ["bob@beckside", "bob@beckside.example; office@beckside.example"])
+def test_an_address_that_cannot_be_read_is_asked_about_before_its_row_is_left_out(
+    cast, schools, page, sign_in, address
+):
+    client, rows = sign_in(cast.officer), ["Abbey Road\tAnn Lee\tann@abbey.example", f"Beck Side\tBob Ray\t{address}"]
+
+    asked = press(client, client.get(page), text="\n".join(rows))
+    assert "Enter Bob Ray’s email address, or continue without them" in text(asked)
+    checked = press(client, asked)
+    assert "Bob Ray is left out" in text(checked)
+    press(client, checked)
+
+    assert heads() == {("Abbey Road Primary School", "ann@abbey.example", "Ann Lee")}
+
+
+@pytest.mark.parametrize("name", ["Vacant", "TBC", "(to be appointed)"])
+def test_a_vacancy_is_not_invited(cast, schools, page, sign_in, name):
+    client = sign_in(cast.officer)
+
+    asked = press(client, client.get(page), text=f"School\tHead\tEmail\nAbbey Road\t{name}\toffice@abbey.example")
+
+    assert f"Enter a name in place of “{name}”, or delete that row" in text(asked)
+
+
 def test_an_old_list_is_noticed_where_someone_else_is_head_teacher(cast, page, sign_in):
     client = sign_in(cast.officer)
 
