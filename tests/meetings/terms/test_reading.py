@@ -333,6 +333,9 @@ def test_terms_are_read_from_tables(pasted, terms):
     [
         "week commencing 26 October",
         "w/c Sunday 25 October",
+        "Monday 26 October (one week)",
+        "Sat 24th Oct for a week",
+        "26 October 2026, 5 days",
         "26 October \u2010 30 October",
         "26 October \u200bto 30 October",
         "26 October up to and including 30 October",
@@ -342,6 +345,13 @@ def test_a_half_term_is_a_whole_week(week):
     found = read(f"Autumn term: 1 September to 18 December 2026\nHalf term: {week}")
 
     assert [short(term) for term in found.terms] == AUTUMN
+
+
+@pytest.mark.parametrize("line", ["Half term: w/c 19 October (2 weeks)", "Half term starts 19 October for two weeks"])
+def test_a_half_term_can_be_given_by_its_first_day_and_its_length(line):
+    found = read(f"Term starts 1 September 2026\n{line}\nTerm ends 18 December")
+
+    assert [short(term) for term in found.terms] == ["1 September to 16 October 2026", AUTUMN[1]]
 
 
 def test_cancelled_and_repeated_events_of_a_calendar_file_close_no_school():
