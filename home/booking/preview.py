@@ -313,10 +313,11 @@ class PreviewOfSeveral(Preview):
 
     @cached_property
     def days(self):
-        """Those that are ticked; at first the one that suits best, once schools have had a week to answer."""
+        """Those that are ticked; at first the one that suits best, once schools have had a week to answer. The form
+        for one day suggests the last day of that week, so any earlier one is the person's own choice."""
         chosen, in_a_week = self.form.chosen_days, self.form.in_a_week
         is_new = not self.form.is_bound or self.form.data.get("step") == "several"
-        if is_new and not (chosen and chosen[0] > in_a_week):
+        if is_new and chosen in ([], [in_a_week]):
             return [self._best_day(soonest=in_a_week + ONE_DAY)]
         return chosen
 
@@ -332,6 +333,14 @@ class PreviewOfSeveral(Preview):
         if self.day and not any(self._availability.is_school_day(day, among=signed_up) for day in days):
             return [NO_DAY_TO_ANSWER, *self._about_term_dates]
         return self._about_term_dates
+
+    @property
+    def cannot_answer(self):
+        """ "Moss Bank and Whinfield", where nobody would get the question; only their number if they are many."""
+        schools = [guest.school for guest in self.guests if not guest.people]
+        if len(schools) > MOST_MARKS:
+            return in_number(schools)
+        return listed([school.short_name for school in schools]) if schools else ""
 
     @property
     def dates(self):

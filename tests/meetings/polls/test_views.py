@@ -161,6 +161,26 @@ def test_the_same_page_that_books_asks_about_several_dates(cast, sign_in):
     assert not Meeting.objects.exists()
 
 
+@pytest.mark.parametrize(("day", "ticked"), [("2026-11-26", "2026-11-26"), ("2026-11-30", "2026-12-01")])
+def test_offering_several_dates_replaces_only_the_day_that_was_suggested(cast, sign_in, day, ticked):
+    client = sign_in(cast.organiser)
+    one = client.get(reverse("book_meeting", args=[cast.cluster.slug]))
+    assert str(one.context["preview"].day) == "2026-11-30"
+
+    several = press(client, one, "several", day=day)
+
+    assert [str(each) for each in several.context["preview"].days] == [ticked]
+
+
+def test_the_form_for_several_dates_says_which_schools_cannot_answer(cast, sign_in):
+    client, url = sign_in(cast.organiser), reverse("book_meeting", args=[cast.cluster.slug])
+    assert "Nobody can answer for" not in text(client.get(url, {"mode": "several"}))
+
+    factories.membership(cast.cluster, factories.school("Whinfield Primary School"))
+
+    assert "Nobody can answer for Whinfield yet" in text(client.get(url, {"mode": "several"}))
+
+
 def test_unticking_an_early_date_gives_schools_their_week_back(cast, sign_in):
     client, days = sign_in(cast.organiser), ["2027-01-14", "2027-01-21"]
     page = press(client, client.get(reverse("book_meeting", args=[cast.cluster.slug])), "several")
