@@ -181,7 +181,7 @@ def _follow(sent, former, usual, *, by):
     following = {name for name in names if sent.get(name) == str(before[name] or "")}
     venue = {"host_school", "place"}
     if sent.get("host_school") not in ("", *(str(school.pk) for school in usual.schools)):
-        following.add("host_school")  # no group meets at another group's school
+        following |= venue  # no group meets at another group's school, or in its room
     elif not venue <= following:
         following -= venue  # a room belongs to its host
     for name in following:

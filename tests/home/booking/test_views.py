@@ -369,6 +369,16 @@ def test_another_group_keeps_a_place_that_was_typed_together_with_its_host(cast,
     )
 
 
+def test_a_room_does_not_follow_to_a_group_that_lacks_its_host(cast, sign_in, booking):
+    other = factories.cluster("South cluster", factories.school("Dale Primary School"))
+    factories.post(cast.organiser, other, Job.ORGANISER)
+    client, typed = sign_in(cast.organiser), {"host_school": cast.moss_bank.pk, "place": "The Ashworth Room"}
+
+    press(client, press(client, client.get(booking), "look", group=other.slug, **typed), "save")
+
+    assert Meeting.objects.values_list("host_school__name", "place").get() == ("Dale Primary School", "")
+
+
 def test_without_javascript_another_group_is_shown_before_anyone_is_invited(cast, sign_in, booking):
     other = factories.cluster("South cluster", factories.school("Dale Primary School"))
     factories.post(cast.organiser, other, Job.ORGANISER)
