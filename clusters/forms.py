@@ -203,7 +203,8 @@ def read_lines(authority, text, *, most=MOST_LINES):
     threes_of = {name: _threes(name) for name in by_name}
 
     def read(line):
-        urn, name = URN.search(line), _plain(re.sub(r"\bURN\b", "", URN.sub("", line), flags=re.IGNORECASE))
+        words = re.sub(r"^\d{1,3}[.)] |\bURN\b", "", URN.sub("", line), flags=re.IGNORECASE)  # Word numbers its lists
+        urn, name = URN.search(line), _plain(words)
         school = by_number.get(urn[0]) if urn else None
         shown = as_shown.get(name) if "(" in line else None  # without brackets, "Bury" may be the council's column
         if shown and (school == shown or not urn):

@@ -43,7 +43,8 @@ def text(cell, *, longest):
 
 
 def day(cell):
-    """A date written dd-mm-yyyy, None if it is not known."""
+    """A date written dd-mm-yyyy or, as Excel saves it, dd/mm/yyyy. None if it is not known."""
+    cell = cell.replace("/", "-")
     if cell in {"", "01-01-1900"}:
         return None
     try:

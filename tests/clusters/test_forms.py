@@ -26,6 +26,8 @@ def only(cast, text):
         "  HILL   TOP\tPrimary School ",
         "Hill-Top Primary School,",
         "• The Hill School",
+        "1.\tHill Top Primary School",
+        "12) Hill Top",
         "Hilltop Infant School",
         "Hill Top",
         "hilltop",

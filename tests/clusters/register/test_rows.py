@@ -28,6 +28,12 @@ def test_a_bad_row_is_reported_by_line_and_urn_while_the_rest_goes_on(bring_in):
     assert run.skipped_because == {"Something was wrong with the row": 4}
 
 
+def test_dates_are_read_from_a_file_that_excel_has_saved(bring_in):
+    bring_in(school(1, OpenDate="02/09/2001", CensusDate="01/01/1900"))
+
+    assert School.objects.values_list("opened_on", "census_on").get() == (date(2001, 9, 2), None)
+
+
 def test_a_cell_that_cannot_be_read_leaves_what_was_there(bring_in):
     bring_in(school(1, NumberOfPupils="210", OpenDate="01-09-2001", PercentageFSM="12.5", Postcode="ZZ1 1AA"))
 
