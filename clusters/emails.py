@@ -120,9 +120,10 @@ def _tell_organisers(line, membership, *, staying=(), by):
 def school_followed(membership, *, successors, moving, by):
     """Those who organise the group hear which schools take the place of one of its own: {school: day}. `moving`
     are the posts whose holders are invited there."""
-    new = listed([f"{school} from {dates.short_day(day)}" for school, day in successors.items()])
-    line = f"{membership.school} is followed by {new}. Its places on courses, bookings and awards don’t move"
-    line = ". ".join([line, *only_invited(membership.school, successors)])
+    old = membership.school
+    new = listed([f"{school.name_beside(old)} from {dates.short_day(day)}" for school, day in successors.items()])
+    line = f"{old} is followed by {new}. Its places on courses, bookings and awards don’t move"
+    line = ". ".join([line, *only_invited(old, successors)])
     there = [*school.posts.not_ended() for school in successors]
     _tell_organisers(line, membership, staying=[post.user_id for post in [*moving, *there]], by=by)
 

@@ -157,7 +157,8 @@ def _check(group, form, by):
         for each in group.memberships.leaving_on(plan.starts_on).of_any(plan.new).with_members():
             happens.append(f"{each.school} stays instead of leaving. Its leaders and the organisers are told that")
         for link in Succession.objects.left_behind_by(plan.new, group):
-            happens.append(f"{link.successor} follows {link.predecessor}. It won’t join unless you add it too")
+            new = link.successor.name_beside(link.predecessor)
+            happens.append(f"{new} follows {link.predecessor}. It won’t join unless you add it too")
     if governors := getattr(group, "governor_group", None):
         happens.append(f"This doesn’t add them to {governors}. Do that on its own page")
     return {

@@ -379,6 +379,10 @@ class School(models.Model):
         """As its neighbours say it: "Moss Bank" for Moss Bank Primary School."""
         return told_apart(short_school_name(self.plain_name), self.told_apart_by)
 
+    def name_beside(self, other):
+        """Its name in a sentence that also names `other`. An academy often keeps the name of the school before it."""
+        return f"{self} ({self.number_in_words})" if str(self) == str(other) and self.number else str(self)
+
     @property
     def name_and_address(self):
         """On one line, for the location of a calendar entry."""

@@ -116,7 +116,8 @@ def confirm(succession, *, on=None, people=(), by):
     if school.closes_on:
         leave_time_to_finish(school, max(min(days.values()), school.closes_on))
     school.successions.undecided().exclude(successor=None).update(confirmed_at=timezone.now(), decided_by=by)
-    history.record(f"confirmed that {listed([str(each) for each in days])} follows {school}", by=by, school=school)
+    new = listed([each.name_beside(school) for each in days])
+    history.record(f"confirmed that {new} follows {school}", by=by, school=school)
 
 
 @transaction.atomic
@@ -125,7 +126,8 @@ def dismiss(succession, *, by):
     ValidationError if it is decided."""
     succession = _locked(succession)
     school = succession.predecessor
-    text = f"dismissed that {succession.successor or succession.successor_urn} follows {school}"
+    new = succession.successor.name_beside(school) if succession.successor else succession.successor_urn
+    text = f"dismissed that {new} follows {school}"
     succession.dismissed_at, succession.decided_by = timezone.now(), by
     succession.save(update_fields=["dismissed_at", "decided_by"])
     history.record(text, by=by, school=school)

@@ -28,7 +28,7 @@ def successions(request, authority):
 def succession(request, succession):
     """One proposal: confirm it, or dismiss it."""
     plan, school = actions.plan(succession, by=request.user), succession.predecessor
-    successor = succession.successor or f"URN {succession.successor_urn}"
+    successor = succession.successor.name_beside(school) if succession.successor else f"URN {succession.successor_urn}"
     refusal, decided_at = "", succession.confirmed_at or succession.dismissed_at
     if decided_at:
         verb = "confirmed" if succession.confirmed_at else "dismissed"
@@ -97,7 +97,8 @@ def _points_back(succession):
     """A sentence in a list if the register has the link the other way round too: confirming both swaps them back."""
     if not Succession.objects.not_dismissed().opposite_to(succession).exists():
         return []
-    also = f"The register also says that {succession.predecessor} follows {succession.successor}."
+    old, new = succession.predecessor, succession.successor
+    also = f"The register also says that {old.name_beside(new)} follows {new.name_beside(old)}."
     return [f"{also} Confirm only the one that’s right, and dismiss the other."]
 
 

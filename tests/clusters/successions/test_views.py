@@ -4,7 +4,8 @@ from datetime import date
 
 import pytest
 
-from clusters.models import Post, Succession
+from clusters.models import Post, School, Succession
+from outbox.models import Email
 from tests import factories
 from tests.closing import follows
 from tests.clusters.conftest import AUTUMN, SUMMER
@@ -43,6 +44,16 @@ def test_an_officer_confirms_and_says_who_works_at_the_new_school_too(sign_in, s
     assert academy.memberships.count() == 2
     assert Post.objects.get(school=academy).user == cast.sbm
     assert "confirmed this on" in text(client.get(page))
+
+
+def test_an_academy_that_keeps_its_name_is_told_from_the_old_school(sign_in, succession, old, academy, cast):
+    School.objects.filter(pk=academy.pk).update(name=old.name)
+    client, page = sign_in(cast.officer), succession.get_absolute_url()
+    assert f"Is {old} followed by {old} (URN {academy.urn})?" in text(client.get(page))
+
+    send(client, page, people=[cast.sbm.posts.get().pk])
+
+    assert f"{old} becomes a new school with the same name" in Email.objects.get(address=cast.sbm.email).body
 
 
 def test_an_officer_dismisses_it(sign_in, succession, academy, cast):
