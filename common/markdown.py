@@ -104,8 +104,9 @@ def _described(renderer, tokens, number, options, env):
     return escape(tokens[number].content)
 
 
+# Text from Word has no empty lines between its paragraphs and bullets, so line breaks are kept.
 # A link by reference could repeat one very long address thousands of times.
-READER = MarkdownIt("commonmark", {"html": False}).enable("table").disable("reference")
+READER = MarkdownIt("commonmark", {"html": False, "breaks": True}).enable("table").disable("reference")
 READER.add_render_rule("image", _described)
 READER.add_render_rule("table_open", lambda renderer, tokens, number, options, env: TABLE)
 READER.add_render_rule("table_close", lambda renderer, tokens, number, options, env: "</table></div>")

@@ -18,6 +18,10 @@ def test_paragraphs_lists_and_links():
     assert 'href="mailto:office@school.example"' in html_of("<office@school.example>")
 
 
+def test_lines_that_were_pasted_from_word_do_not_run_together():
+    assert html_of("We tried:\r\n• songs\r\n• rhymes") == "<p>We tried:<br>\n• songs<br>\n• rhymes</p>\n"
+
+
 def test_headings_fit_below_those_of_the_page_and_skip_none():
     markup = html_of("# Membership\n\n### Fees\n\n# Meetings\n\n## Votes")
 
