@@ -7,6 +7,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common import dates
 from common.exports import amount, csv_response
+from common.money import pounds
 from common.pages import form_page
 from common.school_days import year_in_words, year_of
 from funding.models import Budget, FundingRequest, Review
@@ -31,12 +32,22 @@ def review(request, asks):
         lambda form: actions.review(form.instance, seen=form.initial, by=request.user),
         title="What came of it?",
         lead=f"“{asks}”. You said that it works if: {asks.worked_if}",
-        check=lambda form: question_about(asks.budget.group, *map(form.cleaned_data.get, ("text", "before", "after"))),
+        check=lambda form: _check_review(asks, form),
         button="Save",
         happens=["Other schools can learn from what you write"],
         done="Thank you. Other schools can read it now.",
         back=asks,
     )
+
+
+def _check_review(asks, form):
+    """Ask about names, and about an amount that may have a nought too many: other schools go by its cost per pupil."""
+    question = question_about(asks.budget.group, *map(form.cleaned_data.get, ("text", "before", "after")))
+    spent, planned = form.cleaned_data["spent_pence"], asks.own_award_pence + asks.own_share_pence
+    if spent <= 2 * planned or spent == form.initial["spent_pence"]:
+        return question
+    warning = f"You entered {pounds(spent)} as spent, and the award was {pounds(asks.own_award_pence)}"
+    return (question or {"title": "That’s far more than the award"}) | {"warnings": [warning]}
 
 
 @requires(Permission.FUNDING_WRITE, on=DECIDED)

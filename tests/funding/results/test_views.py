@@ -7,6 +7,7 @@ import time_machine
 from django.urls import reverse
 
 from clusters.models import School
+from common.money import pounds
 from common.school_days import year_of
 from funding.models import Budget, Review
 from funding.results.area import Totals
@@ -90,6 +91,20 @@ def test_money_of_a_school_without_a_roll_is_not_spread_over_the_pupils_of_other
     (_, by_size), (_, by_phase) = Totals.of_year(cast.ashworth, year_of()).by_school()
 
     assert [said for *_, said in by_size + by_phase] == ["£0", "£0"]
+
+
+@pytest.mark.parametrize("said", ["They talk.", "Oliver Smith talks."])
+def test_spending_ten_times_the_award_is_checked_before_others_read_it(money, cast, sign_in, said):
+    request, head = money.award(money.request(), by=cast.organiser), sign_in(cast.member)
+    spent = 10 * request.awarded_pence
+
+    asked = press(head, head.get(at("review", request)), reached="yes", text=said, spent_pence=spent // 100)
+
+    assert f"You entered {pounds(spent)} as spent, and the award was {pounds(request.awarded_pence)}" in text(asked)
+    assert ("a child?" in text(asked)) == ("Oliver" in said)
+    assert not Review.objects.exists()
+    press(head, asked)
+    assert Review.objects.get().spent_pence == spent
 
 
 def test_a_colleagues_review_is_not_replaced_unseen(money, cast, sign_in):
