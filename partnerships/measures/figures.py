@@ -6,6 +6,7 @@ from decimal import Decimal
 from django.core.exceptions import ValidationError
 from django.template.defaultfilters import floatformat
 
+from common.wording import count
 from partnerships.measures.models import Figure
 
 NUMBER = re.compile(
@@ -36,11 +37,11 @@ def read(text, *, decimals, called="The figure"):
     if not found or abs(Decimal(found["value"])) >= LARGEST:
         raise ValidationError(f"{called} must be a number, “not published” or “suppressed”")
     value = Decimal(found["value"])
-    if -value.as_tuple().exponent > decimals:
-        limit = f"have at most {decimals} decimal places" if decimals else "be a whole number"
+    if value != round(value, decimals):
+        limit = f"have at most {count(decimals, 'decimal place')}" if decimals else "be a whole number"
         raise ValidationError(f"{called} must {limit}")
     status = Figure.Status.PROVISIONAL if found["provisional"] else Figure.Status.PUBLISHED
-    return Figure(status=status, value=value)
+    return Figure(status=status, value=round(value, decimals))
 
 
 def typed(figure, *, decimals):

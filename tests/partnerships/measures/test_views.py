@@ -124,6 +124,12 @@ def test_a_comparator_that_is_renamed_keeps_its_figures(lead, page, progress_8):
     assert lines()["All of England"] == 6
 
 
+def test_zeros_at_the_end_are_no_further_decimal_places():
+    assert read("22.50", decimals=1).value == Decimal("22.5")
+    with pytest.raises(ValidationError, match=r"at most 1 decimal place\b"):
+        read("22.55", decimals=1)
+
+
 def test_a_comma_only_separates_thousands():
     assert read("1,250", decimals=0).value == 1250
     assert read("10,000,000", decimals=0).value == 10_000_000
