@@ -8,8 +8,8 @@ NEGATIVE = re.compile(rf"{MINUS}£[\d,.]*\d")
 LARGEST = 10**11
 """In pence. A thousand million pounds: more than any school is asked for, and less than the database can hold."""
 TYPED = re.compile(r"(?P<sign>[-−]?)(?P<pounds>(?!0,)\d{1,3}(?:,\d{3})+|\d*)(?:\.(?P<pence>\d*))?")
-SPACE = re.compile(r"(?<![\d\s])\s+|\s+(?![\d\s])|\s(?=\d{3}\b)")
-"""Spaces to ignore. The one in "12 50" stays, so that it's refused: it may stand for a decimal point."""
+SPACE = re.compile(r"(?<![\d\s])\s+|\s+(?![\d\s])|(?<!\b0)\s(?=\d{3}\b)")
+"""Spaces to ignore. The one in "12 50" or "0 125" stays, so that it's refused: it may stand for a decimal point."""
 
 
 class NotAnAmount(ValueError):

@@ -8,7 +8,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from common.forms import Choice, DateField, LinesField, LinkField, TimeField
+from common.forms import Choice, DateField, LinesField, LinkField, PoundsField, TimeField
 
 
 class BookingForm(forms.Form):
@@ -184,6 +184,28 @@ def test_a_link_that_outlook_wrapped_is_unwrapped():
 )
 def test_a_list_has_changed_only_if_its_lines_have(saved, typed, has_changed):
     assert LinesField(longest=10).has_changed(saved, typed) == has_changed
+
+
+@pytest.mark.parametrize(
+    ("pasted", "lines"),
+    [
+        ("1\tReading\r\n2.\tAttendance\r\n•\tOracy", ["Reading", "Attendance", "Oracy"]),
+        ('"Maths\r\nmastery"\r\n3\t"Early\r\nyears"', ["Maths mastery", "Early years"]),
+        ("Ann Lee\t\tLeeds\t\r\nBudget:\tBob", ["Ann Lee, Leeds", "Budget: Bob"]),
+        ('"Why?"\r\n"How?"\r\n12\r\n2 year olds', ['"Why?"', '"How?"', "12", "2 year olds"]),
+    ],
+)
+def test_a_list_can_be_pasted_from_excel_or_word(pasted, lines):
+    assert LinesField(longest=20).clean(pasted) == lines
+
+
+def test_cells_that_go_by_their_column_all_stay():
+    assert LinesField(longest=20, between_cells=", ").clean("9\t\tStaff") == ["9, , Staff"]
+
+
+def test_pence_are_refused_with_how_to_write_them():
+    with pytest.raises(ValidationError, match=r"must be in pounds, such as 0\.75 for 75p"):
+        PoundsField().clean("50p")
 
 
 def test_a_list_has_at_most_200_lines():

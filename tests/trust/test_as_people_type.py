@@ -176,7 +176,12 @@ def test_a_single_box(field, text, meant):
 
 @pytest.mark.parametrize(
     ("field", "text"),
-    [(PoundsField(), "12 50"), (PoundsField(), "0,125"), (EmailField(), "ann@b.uk; Office <office@b.uk>")],
+    [
+        (PoundsField(), "12 50"),
+        (PoundsField(), "0,125"),
+        (PoundsField(), "0 125"),
+        (EmailField(), "ann@b.uk; Office <office@b.uk>"),
+    ],
 )
 def test_what_may_mean_two_things_is_refused(field, text):
     with pytest.raises(ValidationError):
@@ -316,3 +321,21 @@ def test_a_list_with_only_headings_is_called_so(cast):
     form = InvitationsForm(QueryDict("job=head"), upload, authority=cast.ashworth)
 
     assert form.errors == {"text": ["Your list only has headings. Add people below them, or choose another file"]}
+
+
+@pytest.mark.parametrize(
+    ("line", "title", "detail", "places"),
+    [
+        ("9:30 – 10:30\tKeynote\tDr A Smith\tHall", "Keynote", "Dr A Smith, Hall", None),
+        ("9:30\t10:30\tKeynote\t\t(20 places)", "Keynote", "", 20),
+        ("9:30 Workshop B, room 4 (max 20)", "Workshop B", "room 4", 20),
+        ("9:30 Year 7, 8 and 9 readers, room 4", "Year 7, 8 and 9 readers", "room 4", None),
+        ("9:30 Workshop 1, 2nd floor", "Workshop 1", "2nd floor", None),
+    ],
+)
+def test_the_parts_of_a_line_of_a_programme(line, title, detail, places):
+    [item] = ProgrammeField(longest=300).clean(line)
+    [again] = ProgrammeField(longest=300).clean(item.line)
+
+    for each in (item, again):
+        assert (f"{each.at:%H:%M}", each.title, each.detail, each.capacity) == ("09:30", title, detail, places)

@@ -24,6 +24,13 @@ class ProgrammeField(LinesField):
     start = end = None
     """The event's times, once the form has read them."""
 
+    def line_of(self, row):
+        """A table has the start in its first column, and may have the end in its second."""
+        cells = [cell.strip() for cell in row.split("\t") if cell.strip()]
+        if len(cells) > 2 and all(re.fullmatch(ProgrammeItem.TIME, cell, re.IGNORECASE) for cell in cells[:2]):
+            cells[:2] = [" to ".join(cells[:2])]
+        return ", ".join(cells)
+
     def clean(self, value):
         items = [self._read(line, number) for number, line in enumerate(super().clean(value), start=1)]
         if len({(item.at, item.title) for item in items}) < len(items):
