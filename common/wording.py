@@ -136,14 +136,6 @@ def without_bullet(line):
     return re.sub(r"^(?:\d\d?[.)]|[a-z]\)|[•·*o\uf0a7\uf0b7–-]) +", "", line)
 
 
-def row_in_words(row):
-    """ "Beth Lawson, Leeds" for those two cells of a pasted `row`, without a cell before them that only numbers it."""
-    cells = [cell.strip() for cell in row.split("\t") if cell.strip()]
-    if len(cells) > 1 and (re.fullmatch(r"\d\d?", cells[0]) or not without_bullet(f"{cells[0]} ")):
-        del cells[0]
-    return re.sub(r"(?<![,:;–-])\t", ", ", "\t".join(cells)).replace("\t", " ")
-
-
 def comparable(text):
     """`text` without what people type differently: capitals, spaces and punctuation. Phones type ’ for '."""
     text = re.sub(r"[’‘'`.]", "", text.casefold().replace("&", " and "))

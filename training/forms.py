@@ -116,7 +116,6 @@ class SessionForm(HoursMixin, forms.ModelForm):
     start = TimeField(label="Start time", called="the start time", help_text="For example, 9am or 09:00")
     end = TimeField(label="End time", called="the end time", help_text="For example, 4pm or 16:00")
     further_days = LinesField(
-        between_cells=" ",
         required=False,
         longest=60,
         most=20,

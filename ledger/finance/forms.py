@@ -18,7 +18,6 @@ class FinanceForm(SharedForm, forms.ModelForm):
         error_messages={"required": "Choose at least one column"},
     )
     codes = LinesField(
-        between_cells=", ",
         label="Your own codes",
         required=False,
         longest=80,

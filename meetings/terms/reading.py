@@ -2,7 +2,7 @@
 
 import re
 from datetime import date, timedelta
-from itertools import islice, pairwise
+from itertools import pairwise
 
 from common import dates
 from common.school_days import bank_holidays, in_a_row, weekdays
@@ -41,9 +41,8 @@ TERM = re.compile(r"(?<!half[ -])(?<!mid[ -])\bterm\W*$", re.IGNORECASE)
 # The head of a table whose days are the last and the first at school, not those of the holidays between them.
 CLOSES_AND_REOPENS = re.compile(r"\bclos.*\bre-? ?open", re.IGNORECASE)
 WEEK = re.compile(r"\b(?:week (?:commencing|beginning|of)|w/[bc])\W*$", re.IGNORECASE)
-# How long holidays last that are given by their first day: "23 October (one week)".
-NUMBERS = {"a": 1, "one": 1, "two": 2, "three": 3, "four": 4, "five": 5, "six": 6}
-LENGTH = re.compile(rf"\W*(?:for )?(?P<number>{'|'.join(NUMBERS)}|[1-9]|10) (?P<unit>day|week)s?\b")
+# How long holidays last that are given by their first day: "Monday 23 October (one week)".
+LENGTH = re.compile(r"\W*(?:for )?(?:(?:a|one|1) week|(?:five|5) days|(?P<two>(?:two|2) weeks))\W*", re.IGNORECASE)
 # What a calendar calls a term or holidays, besides the words of MEANING.
 TERM_OR_HOLIDAYS = re.compile(
     rf"\b(?:terms?|{SEASONS}|winter|christmas|xmas|easter|whit|michaelmas|lent|hols|vacation|tymor|gwyliau)",
@@ -108,11 +107,10 @@ class TermDates:
                 self._add_length(days.first, rest)
 
     def _add_length(self, first, words):
-        """Holidays from the day `first`, if the `words` after it say how long they are."""
-        if said := LENGTH.match(words.lower()):
-            number = NUMBERS.get(said["number"]) or int(said["number"])
-            *_, last = islice(weekdays(first, first + A_YEAR), number * (5 if said["unit"] == "week" else 1))
-            self._holidays.append((first, last))
+        """Holidays from a Monday or the weekend before it, if the `words` after that day say how long they are."""
+        if (said := LENGTH.fullmatch(words)) and first.weekday() in (5, 6, 0):
+            friday = first + (4 - first.weekday()) % 7 * ONE_DAY
+            self._holidays.append((first, friday + timedelta(weeks=1 if said["two"] else 0)))
 
     def _is_listed_below_its_term(self, days):
         """Whether `days` are a holiday after all the terms so far, which a year earlier is the half term that one of

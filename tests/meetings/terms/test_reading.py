@@ -354,6 +354,22 @@ def test_a_half_term_can_be_given_by_its_first_day_and_its_length(line):
     assert [short(term) for term in found.terms] == ["1 September to 16 October 2026", AUTUMN[1]]
 
 
+@pytest.mark.parametrize(
+    ("line", "length"),
+    [
+        ("Half term starts 24 October", "(9 days)"),
+        ("Half term starts Wednesday 28 October", "(one week)"),
+        ("Occasional holiday 19 October", "(one week before half term)"),
+    ],
+)
+def test_other_lengths_close_no_school(line, length):
+    def terms(line):
+        found = read(f"Term starts 1 September 2026\n{line}\nTerm starts 2 November\nTerm ends 18 December")
+        return [short(term) for term in found.terms]
+
+    assert terms(f"{line} {length}") == terms(line)
+
+
 def test_cancelled_and_repeated_events_of_a_calendar_file_close_no_school():
     events = [
         "DTSTART:20260901\nDTEND:20261024\nSUMMARY:Autumn term",
