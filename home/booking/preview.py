@@ -313,11 +313,11 @@ class PreviewOfSeveral(Preview):
 
     @cached_property
     def days(self):
-        """Those that are ticked; at first the one that suits best, once schools have had a week to answer. The form
-        for one day suggests the last day of that week, so any earlier one is the person's own choice."""
+        """Those that are ticked; at first the one that suits best, once schools have had a week to answer. An earlier
+        day stays if it isn't the one that was suggested."""
         chosen, in_a_week = self.form.chosen_days, self.form.in_a_week
         is_new = not self.form.is_bound or self.form.data.get("step") == "several"
-        if is_new and chosen in ([], [in_a_week]):
+        if is_new and (not chosen or (chosen[0] <= in_a_week and chosen[0] in (in_a_week, self._best_day()))):
             return [self._best_day(soonest=in_a_week + ONE_DAY)]
         return chosen
 

@@ -172,6 +172,15 @@ def test_offering_several_dates_replaces_only_the_day_that_was_suggested(cast, s
     assert [str(each) for each in several.context["preview"].days] == [ticked]
 
 
+def test_a_day_that_was_suggested_in_the_usual_holidays_is_replaced_too(cast, sign_in, time_machine):
+    time_machine.move_to("2026-12-21 09:00Z")
+    client = sign_in(cast.organiser)
+
+    several = press(client, client.get(reverse("book_meeting", args=[cast.cluster.slug])), "several")
+
+    assert [str(each) for each in several.context["preview"].days] == ["2027-01-11"]
+
+
 def test_the_form_for_several_dates_says_which_schools_cannot_answer(cast, sign_in):
     client, url = sign_in(cast.organiser), reverse("book_meeting", args=[cast.cluster.slug])
     assert "Nobody can answer for" not in text(client.get(url, {"mode": "several"}))
