@@ -161,6 +161,15 @@ def test_a_vacancy_is_not_invited(cast, schools, page, sign_in, name):
     assert f"Enter a name in place of “{name}”, or delete that row" in text(asked)
 
 
+@pytest.mark.parametrize("vacancy", ["Vacant\t", "TBC\tTBC"])
+def test_a_vacancy_without_an_address_is_left_out(cast, schools, page, sign_in, vacancy):
+    client, rows = sign_in(cast.officer), ["School\tHead\tEmail", "Abbey Road\tAnn Lee\tann@abbey.example"]
+
+    checked = press(client, client.get(page), text="\n".join([*rows, f"Beck Side\t{vacancy}"]))
+
+    assert "Send 1 invitation?" in text(checked)
+
+
 def test_an_old_list_is_noticed_where_someone_else_is_head_teacher(cast, page, sign_in):
     client = sign_in(cast.officer)
 
