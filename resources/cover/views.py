@@ -1,5 +1,8 @@
 """Pages about cover: a group's requests, asking, one request, accepting, withdrawing, cancelling, the hours."""
 
+from contextlib import suppress
+
+from django.core.exceptions import ValidationError
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.cache import never_cache
@@ -77,6 +80,8 @@ def ask_cover(request, group):
         return redirect(f"{request.path}?typed=yes")
     if "typed" in request.GET:
         form.initial |= request.session.get(f"cover:{group.pk}", {})
+        with suppress(ValidationError):
+            day = form.fields["date"].clean(form.initial["date"])
         if (title := form.initial.get("qualification")) and not form.fields["qualification"].valid_value(title):
             warnings.append(f"Nobody in {group} is recorded as holding {title}, so you can’t ask for it here.")
     return form_page(
