@@ -17,7 +17,8 @@ WHO_AND_WHEN = re.compile(r"([Aa]ll \w+|(Mrs?|Ms|Dr)\.? [A-Z]\w+|[A-Z]\w+ (and|&
 """What says nothing of the task: "All heads", "Mr Jones", "Jane and Sarah by half term"."""
 TITLES = {"Mr", "Mrs", "Ms", "Miss", "Mx", "Dr"}
 BY = re.compile(
-    r",?\s*\bby\s+(?!(?:1/[2-5]|2/3|3/4)(?!\d|[/.]\d))"  # but not "by 1/3", which may be a third
+    # Without a comma before it, "by 1/3" may be a third.
+    r"(?:,\s*by\s+(?!1/2 an? )|\s*\bby\s+(?!(?:1/[2-5]|2/3|3/4)(?!\d|[/.]\d)))"
     r"(?:\w+day\s+)?(?P<day>\d{1,2})(?:st|nd|rd|th)?"
     rf"(?:\s+(?P<name>{'|'.join(f'{month[:3]}(?:{month[3:]})?' for month in MONTHS)}|sept)"
     r"|(?:/|\.(?=\d\d?\.\d))(?P<month>\d{1,2}))\b"  # but not "by 1.5"
