@@ -15,7 +15,7 @@ from django.utils import timezone
 from common import dates, money
 from common.links import LONGEST_LINK
 from common.markdown import refuse_if_long
-from common.wording import bare_address, row_in_words
+from common.wording import bare_address
 
 MONTHS = ("january", "february", "march", "april", "may", "june", "july")
 MONTHS += ("august", "september", "october", "november", "december")
@@ -252,20 +252,19 @@ class ReasonField(forms.CharField):
 
 
 class LinesField(forms.CharField):
-    """A list of texts from one box, one on each line: `most` of them, each of `longest` characters at most. Rows
-    that were pasted from a table are read as words, unless their cells are to be joined by `between_cells`."""
+    """A list of texts from one box, one on each line: `most` of them, each of `longest` characters at most."""
 
     widget = forms.Textarea
     QUOTED_CELL = re.compile(r'(?<![^\t\n])"([^"\t\n]*+\n[^"\t]*+)"(?![^\t\r\n])')
     """How Excel copies a cell that has a line break."""
 
-    def __init__(self, *, longest, most=200, between_cells="", **kwargs):
+    def __init__(self, *, longest, most=200, **kwargs):
         super().__init__(**kwargs)
-        self.longest, self.most, self.between_cells = longest, most, between_cells
+        self.longest, self.most = longest, most
 
-    def line_of(self, row):
-        """The text of a `row` whose cells are separated by tabs."""
-        return row.replace("\t", self.between_cells) if self.between_cells else row_in_words(row)
+    def line_of(self, cells):
+        """The text of a row, which has several `cells` if it was pasted from a table."""
+        return " ".join(cells)
 
     def prepare_value(self, value):
         """What stands in the box."""
@@ -274,8 +273,9 @@ class LinesField(forms.CharField):
     def to_python(self, value):
         """The lines that say something."""
         text = super().to_python(value).replace("\0", "")  # Django's own check doesn't find them in a list
-        text = self.QUOTED_CELL.sub(lambda cell: " ".join(cell[1].split()), text)
-        lines = [" ".join(self.line_of(row.strip()).split()) for row in text.splitlines()]
+        only_cell = self.QUOTED_CELL.fullmatch(text)  # which then holds the whole list
+        text = only_cell[1] if only_cell else self.QUOTED_CELL.sub(lambda cell: " ".join(cell[1].split()), text)
+        lines = [" ".join(self.line_of(row.split("\t")).split()) for row in text.splitlines()]
         lines = [line for line in lines if line]
         if len(lines) > self.most:
             raise ValidationError(f"Enter {self.most} lines or fewer. You entered {len(lines)}")
@@ -341,7 +341,7 @@ class PoundsField(forms.Field):
             problem = f"{self._begun} must be in pounds and whole pence, such as 1,250.50"
             raise ValidationError(problem, code="too_fine") from refusal
         except money.NotAnAmount as refusal:
-            example = "0.75 for 75p" if re.search(r"\d ?p$", text) else "1,250.00"
+            example = "0.75 for 75p" if re.search(r"\d ?p(ence)?$", text.lower()) else "1,250.00"
             raise ValidationError(f"{self._begun} must be in pounds, such as {example}", code="invalid") from refusal
 
     def validate(self, value):

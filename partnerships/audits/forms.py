@@ -33,9 +33,11 @@ class AuditForm(LastDayForm, forms.ModelForm):
         self.fields["year"].choices = years.choices()
 
     def clean_themes(self):
-        """Each once, however it is capitalised."""
-        themes = {}
-        for text in map(without_bullet, self.cleaned_data["themes"]):
+        """Each once, however it is capitalised, and without a column that numbers them."""
+        themes, lines = {}, self.cleaned_data["themes"]
+        if len(lines) > 1 and all(line.startswith(f"{number} ") for number, line in enumerate(lines, start=1)):
+            lines = [line.partition(" ")[2] for line in lines]
+        for text in map(without_bullet, lines):
             themes.setdefault(comparable(text), text)
         return list(themes.values())
 

@@ -189,18 +189,13 @@ def test_a_list_has_changed_only_if_its_lines_have(saved, typed, has_changed):
 @pytest.mark.parametrize(
     ("pasted", "lines"),
     [
-        ("1\tReading\r\n2.\tAttendance\r\n•\tOracy", ["Reading", "Attendance", "Oracy"]),
-        ('"Maths\r\nmastery"\r\n3\t"Early\r\nyears"', ["Maths mastery", "Early years"]),
-        ("Ann Lee\t\tLeeds\t\r\nBudget:\tBob", ["Ann Lee, Leeds", "Budget: Bob"]),
-        ('"Why?"\r\n"How?"\r\n12\r\n2 year olds', ['"Why?"', '"How?"', "12", "2 year olds"]),
+        ('"Maths\r\nmastery"\r\n"Early\r\nyears"\tAnn', ["Maths mastery", "Early years Ann"]),
+        ('"Aim high\r\nBe kind"\r\n', ["Aim high", "Be kind"]),
+        ('"Why?"\r\n"How?"\r\na.\tBudget', ['"Why?"', '"How?"', "a. Budget"]),
     ],
 )
 def test_a_list_can_be_pasted_from_excel_or_word(pasted, lines):
     assert LinesField(longest=20).clean(pasted) == lines
-
-
-def test_cells_that_go_by_their_column_all_stay():
-    assert LinesField(longest=20, between_cells=", ").clean("9\t\tStaff") == ["9, , Staff"]
 
 
 def test_pence_are_refused_with_how_to_write_them():

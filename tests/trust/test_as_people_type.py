@@ -24,7 +24,7 @@ from meetings.terms.forms import TermsForm
 from meetings.terms.reading import TermDates
 from tests import factories
 from tests.documents.files import spreadsheet
-from training.events.forms import ProgrammeField
+from training.events.forms import EventForm, ProgrammeField
 
 TODAY = date(2026, 11, 23)
 MOSS_BANK = "Moss Bank Primary School"
@@ -143,6 +143,8 @@ def test_the_minutes_of_an_earlier_meeting_are_not_how_long_an_item_takes(cast):
         ("Year 1 HR 10 min", "Year 1 HR", 10),
         ("Cover for 2 HLTAs 10 mins", "Cover for 2 HLTAs", 10),
         ("Directed time: 5 hours, 10 min", "Directed time: 5 hours, 10 min", None),
+        ("Push the start back 10 minutes", "Push the start back 10 minutes", None),
+        ("Approval for December 18 minutes", "Approval for December 18 minutes", None),
         ("Report back 10 minutes", "Report back", 10),
         ("SATs in May 10 minutes", "SATs in May", 10),
         ("Extend the day by 1 hour 15 minutes", "Extend the day by 1 hour 15 minutes", None),
@@ -328,6 +330,8 @@ def test_a_list_with_only_headings_is_called_so(cast):
     [
         ("9:30 – 10:30\tKeynote\tDr A Smith\tHall", "Keynote", "Dr A Smith, Hall", None),
         ("9:30\t10:30\tKeynote\t\t(20 places)", "Keynote", "", 20),
+        ("9:30\t–\t10:30\tKeynote,\tDr A Smith", "Keynote", "Dr A Smith", None),
+        ("9:30\tam\tKeynote", "Keynote", "", None),
         ("9:30 Workshop B, room 4 (max 20)", "Workshop B", "room 4", 20),
         ("9:30 Year 7, 8 and 9 readers, room 4", "Year 7, 8 and 9 readers", "room 4", None),
         ("9:30 Workshop 1, 2nd floor", "Workshop 1", "2nd floor", None),
@@ -339,3 +343,9 @@ def test_the_parts_of_a_line_of_a_programme(line, title, detail, places):
 
     for each in (item, again):
         assert (f"{each.at:%H:%M}", each.title, each.detail, each.capacity) == ("09:30", title, detail, places)
+
+
+def test_speakers_can_be_pasted_from_a_table():
+    pasted = "Dr A Smith\t\tLeeds\nDr\tBeth Lawson\tNorthmoor"
+
+    assert EventForm.base_fields["speakers"].clean(pasted) == ["Dr A Smith, Leeds", "Dr Beth Lawson, Northmoor"]

@@ -18,26 +18,41 @@ from training.forms import FIGURES, ask_which_priority
 from training.models import Course, ProgrammeItem
 
 
-class ProgrammeField(LinesField):
+class PartsField(LinesField):
+    """Lines whose parts are separated by commas, or are the cells of a pasted table."""
+
+    def line_of(self, cells):
+        """What stands before the first word, such as a time, a bullet or "Dr", is no part of its own."""
+        cells = [cell for cell in (cell.strip().strip(",") for cell in cells) if cell]
+        first = next((at for at, cell in enumerate(cells) if re.search(r"[^\W\d]{3}", cell)), len(cells))
+        return " ".join([*cells[:first], ", ".join(cells[first:])])
+
+
+class ProgrammeField(PartsField):
     """A line for each part of the day, as ProgrammeItems that aren't saved yet."""
 
     start = end = None
     """The event's times, once the form has read them."""
+    saved = ()
+    """The event's items. A line that still says one of them isn't read again."""
 
-    def line_of(self, row):
+    def line_of(self, cells):
         """A table has the start in its first column, and may have the end in its second."""
-        cells = [cell.strip() for cell in row.split("\t") if cell.strip()]
-        if len(cells) > 2 and all(re.fullmatch(ProgrammeItem.TIME, cell, re.IGNORECASE) for cell in cells[:2]):
-            cells[:2] = [" to ".join(cells[:2])]
-        return ", ".join(cells)
+        if len(cells) > 2 and all(re.fullmatch(ProgrammeItem.TIME, cell.strip(), re.IGNORECASE) for cell in cells[:2]):
+            cells = [" to ".join(cells[:2]), *cells[2:]]
+        return super().line_of(cells)
 
     def clean(self, value):
         items = [self._read(line, number) for number, line in enumerate(super().clean(value), start=1)]
         if len({(item.at, item.title) for item in items}) < len(items):
-            raise ValidationError("Two lines are the same. Remove one of them")
+            raise ValidationError(
+                "Two lines have the same time and title. Remove one, or begin each with its own title"
+            )
         return sorted(items, key=lambda item: item.at)
 
     def _read(self, line, number):
+        if same := next((item for item in self.saved if item.line == line), None):
+            return ProgrammeItem(at=same.at, title=same.title, detail=same.detail, capacity=same.capacity)
         said = ProgrammeItem.LINE.fullmatch(line)
         if not said:
             raise ValidationError(f"Start line {number} with a time, such as 9:30am, then say what happens")
@@ -102,7 +117,7 @@ class EventForm(HoursMixin, forms.ModelForm):
         help_text="Begin each line with a time: 11am Twenty words a week, Kasia Nowak, room 4 (24 places). Where "
         "several start at the same time, people choose one",
     )
-    speakers = LinesField(
+    speakers = PartsField(
         label="Who is speaking?",
         longest=300,
         most=30,
@@ -143,7 +158,8 @@ class EventForm(HoursMixin, forms.ModelForm):
             self.initial |= {name: getattr(event, name) for name in ("kind", "jobs", "is_public", "price", "speakers")}
             self.initial |= {"date": start.date(), "start": start.time(), "end": end.time()}
             self.initial |= {"room": session.room, "join_link": session.join_link}
-            self.initial["programme"] = [item.line for item in event.items.with_taken()]
+            saved = self.fields["programme"].saved = list(event.items.with_taken())
+            self.initial["programme"] = [item.line for item in saved]
 
     def clean_end(self):
         end, programme = super().clean_end(), self.fields["programme"]

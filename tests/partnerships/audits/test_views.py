@@ -171,8 +171,9 @@ def test_a_governor_neither_reads_nor_changes_what_the_head_teacher_answered(cas
     assert form not in text(governor.get(audit.get_absolute_url()))
 
 
-def test_pasted_themes_lose_their_numbers_and_bullets(lead, page):
-    send(lead, page("open_audit"), themes="1. Art\n• 11 plus\nart", year=years.year_of(), **today_in("closes_on"))
+@pytest.mark.parametrize("pasted", ["1. Art\n• 11 plus\nart", "1\tArt\n2\t11 plus", "Art\n11 plus"])
+def test_pasted_themes_lose_their_numbers_and_bullets(lead, page, pasted):
+    send(lead, page("open_audit"), themes=pasted, year=years.year_of(), **today_in("closes_on"))
 
     assert [theme.text for theme in NeedsAudit.objects.get().themes.all()] == ["Art", "11 plus"]
 

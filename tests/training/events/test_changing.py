@@ -30,6 +30,14 @@ def test_a_programme_that_is_left_alone_does_not_stop_another_change(cast, sign_
     assert "Nothing else starts at 11am" in words(changed)
 
 
+def test_a_line_that_is_left_alone_is_not_read_in_another_way(cast, sign_in):
+    event, client = publish(cast.cluster, by=cast.organiser), sign_in(cast.organiser)
+    event.items.filter(title="Tea and toast").update(title="Tour (max 20)")  # as an earlier release read it
+
+    assert "Saved" in words(submit(client, "training:change_event", event.pk, room="Town hall"))
+    assert event.items.get(title="Tour (max 20)").capacity is None
+
+
 def test_saying_what_one_needs_keeps_the_workshop(cast, sign_in):
     event = publish(cast.cluster, by=cast.organiser, is_public="on")
     ticket = tickets.book(event, [event.items.get(title="Twenty words a week")], by=cast.member)
