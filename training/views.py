@@ -149,7 +149,8 @@ def _closed_on_deadlines(form):
 def open_(request, course):
     """Open a course for places, once one has seen who is told."""
     schools = members.budget_holders_by_school(course.schools())
-    sessions = [f"{session}, {session.where}" for session in course.sessions.for_listing()]
+    sessions = course.sessions.for_listing()
+    when = "\n".join(f"{session}, {session.where}" for session in sessions)
     happens = [f"Schools of {course.for_whom} can reserve up to {count(course.places_per_school, 'place')} each"]
     told = [person for people in told_of_opening(course.groups) for person in people]
     return form_page(
@@ -157,7 +158,8 @@ def open_(request, course):
         None,
         lambda _: actions.open_for_places(course, by=request.user),
         title="Open the course for places",
-        rows=[("Sessions", "\n".join(sessions) or "None yet. Schools won’t know when the course is")],
+        rows=[("Sessions", when or "None yet. Schools won’t know when the course is")],
+        warnings=_too_little_room(course, sessions),
         happens=[*happens, *members.not_signed_up(schools)],
         told=told,
         button="Open the course",
@@ -165,6 +167,15 @@ def open_(request, course):
         done=f"The course is open{', and we’re telling the schools' if told else ''}.",
         back=course,
     )
+
+
+def _too_little_room(course, sessions):
+    """A warning, in a list, if schools can reserve more places than the `sessions` hold."""
+    room = sum(session.capacity for session in sessions)
+    if not 0 < room < course.maximum:
+        return []
+    said = f"The course has {course.maximum} places, but its sessions have room for only {room}."
+    return [f"{said} Add a session, make more room or lower the maximum."]
 
 
 @requires(Permission.COURSE_RUN, on=Course)
@@ -239,6 +250,8 @@ def confirm(request, course):
         short = f"It is {count(course.missing, 'person', 'people')} short of the minimum of {course.minimum}."
         free = gives_time_to_cancel(course) and " Schools get three school days to cancel for free."
         warnings = [f"{short}{price or ''}{free or ''}"]
+    if is_ahead := course.sessions.not_over().exists():
+        warnings += _too_little_room(course, course.sessions.not_cancelled())
     return form_page(
         request,
         None,
@@ -249,7 +262,7 @@ def confirm(request, course):
             "Each school is told which places it has, and says who’s going",
             "Each person named who has an account gets an email with the session for their calendar",
         ]
-        if course.sessions.not_over().exists()
+        if is_ahead
         else ["It has taken place, so the schools only see this in their daily summary"],
         warnings=warnings,
         button="Confirm the course",

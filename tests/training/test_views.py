@@ -253,6 +253,20 @@ def test_a_course_that_cannot_be_is_refused_and_nothing_typed_is_lost(
     assert not Course.objects.exists()
 
 
+@pytest.mark.parametrize("step", ["open", "confirm"])
+def test_the_organiser_is_warned_of_more_places_than_the_sessions_hold(cast, draft, on, sign_in, step):
+    course = actions.commission(draft(maximum=12), sessions=[on(14), on(21)], by=cast.organiser)
+    if step == "confirm":
+        actions.open_for_places(course, by=cast.organiser)
+    client = sign_in(cast.organiser)
+    course.sessions.update(capacity=6)
+    assert "room for only" not in text(client.get(page(step, course)))
+
+    course.sessions.update(capacity=5)
+
+    assert "The course has 12 places, but its sessions have room for only 10." in text(client.get(page(step, course)))
+
+
 def test_opening_says_first_who_is_told_and_whom_to_contact(cast, draft, sign_in):
     factories.membership(cast.cluster, factories.school("Quiet Lane Primary School"))
     course = actions.commission(draft(), by=cast.organiser)
