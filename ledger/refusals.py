@@ -47,6 +47,18 @@ def unconfirmed_before(invoice, recharges):
     return [said.format(debtor) for debtor in dict.fromkeys(each.debtor for each in waiting) if debtor in refunded]
 
 
+def left_before_the_year(invoice, shares):
+    """A warning, in a list, if a fee for next year has the share of a school that will have left by then."""
+    if not (invoice.is_fee and invoice.delivered_on) or invoice.corrects_id:
+        return []
+    staying = invoice.group.memberships.not_ended().exclude(ends_on__lte=invoice.delivered_on)
+    staying = set(staying.values_list("school", flat=True))
+    if not (left := [str(share.school) for share in shares if share.school_id not in staying]):
+        return []
+    said = f"{wording.listed(left)} will have left before the year of this fee begins."
+    return [f"{said} To leave them out, withdraw the invoice and collect the fee again."]
+
+
 def why_ask_again(invoice, shares, recharges):
     """Why schools must be asked again before `recharges` are issued; empty if they needn't be."""
     schools = [str(school) for school in asking.who_pays_more_than_asked(shares, recharges)]

@@ -342,7 +342,11 @@ def issue(request, invoice):
         title=f"Issue the recharges for {invoice}?",
         lead=lead,
         rows=[("Total", invoice.total)] if invoice.total else [],
-        warnings=[*source_of(invoice).warnings, *refusals.unconfirmed_before(invoice, recharges)],
+        warnings=[
+            *source_of(invoice).warnings,
+            *refusals.unconfirmed_before(invoice, recharges),
+            *refusals.left_before_the_year(invoice, shares),
+        ],
         happens=[owes, "After that you can’t change it, only correct it, or cancel and credit it"],
         told=told,
         shows=(checksum(invoice.version, lead), HAS_CHANGED),

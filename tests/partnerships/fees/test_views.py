@@ -9,6 +9,7 @@ from ledger.corrections.actions import correct
 from ledger.models import Agreement
 from outbox.models import Email
 from partnerships import years
+from partnerships.fees import actions
 from partnerships.models import FeeScheme
 from tests import factories
 from tests.pages import confirm, press, queries, send, submit, text
@@ -132,3 +133,19 @@ def test_no_next_page_is_promised_without_a_fee_to_collect(lead, page, collect):
         collect(year)
 
     assert "on the next page" not in text(lead.get(page("collect_fee")))
+
+
+@pytest.mark.parametrize(("ends_on", "is_warned"), [("2026-11-23", True), ("2027-09-01", True), ("2027-09-02", False)])
+def test_issuing_next_years_fee_warns_of_a_school_that_has_given_notice(
+    cast, partnership, lead, scheme, ends_on, is_warned
+):
+    total = actions.bill_of(partnership, YEAR + 1).total_pence
+    invoice = actions.collect(partnership, year=YEAR + 1, seen_pence=total, by=cast.lead).invoice
+    said = {"agreed_at": timezone.now(), "given_by": cast.lead}
+    Agreement.objects.bulk_create(Agreement(share=s, **said) for s in invoice.shares.needing_agreement().unanswered())
+    partnership.memberships.filter(school=cast.moss_bank).update(ends_on=ends_on)
+
+    shown = text(lead.get(reverse("ledger:issue", args=[invoice.pk])))
+
+    assert "Issue the recharges</" in shown.replace("\n", "")
+    assert (f"{cast.moss_bank} will have left before the year of this fee begins" in shown) == is_warned
