@@ -109,21 +109,25 @@ def _how_to_move(journal):
     return BY_JOURNAL
 
 
-def _how_to_pay(recharge):
-    if is_member(recharge.creditor):
-        finance = FinanceSettings.of_school(recharge.creditor)
-        is_to_pay = recharge.payable_pence > 0 and recharge.left_pence > 0
-        pay_to = finance.pay_to or (f"Ask {recharge.creditor} how to pay." if is_to_pay else "")
+def where_to_pay(recharge):
+    """The bank details for an invoice or its refund, or who to ask for them while something is left to pay."""
+    is_to_pay = recharge.payable_pence > 0 and recharge.left_pence > 0
+    if is_member(creditor := recharge.creditor):
         if recharge.left_pence < 0 and is_member(debtor := recharge.debtor):
             details = FinanceSettings.of_school(debtor).pay_to
-            pay_to = f"Pay the refund to {debtor}:\n{details}" if details else f"Ask {debtor} how to pay the refund."
-        elif recharge.payable_pence < 0 and not recharge.left_pence:
-            pay_to = ""
-        return [pay_to, f"VAT registration number: {number}" if (number := _vat_number(recharge)) else ""]
+            return f"Pay the refund to {debtor}:\n{details}" if details else f"Ask {debtor} how to pay the refund."
+        if recharge.payable_pence < 0 and not recharge.left_pence:
+            return ""
+        return FinanceSettings.of_school(creditor).pay_to or (f"Ask {creditor} how to pay." if is_to_pay else "")
     if recharge.payable_pence < 0 or (recharge.invoice.cancels_id and not recharge.left_pence):
-        return []
+        return ""
     group = recharge.invoice.group
-    return [PaymentTerms.of_group(group).pay_to or f"Ask the organisers of {group} how to pay."]
+    return PaymentTerms.of_group(group).pay_to or (f"Ask the organisers of {group} how to pay." if is_to_pay else "")
+
+
+def _how_to_pay(recharge):
+    number = is_member(recharge.creditor) and _vat_number(recharge)
+    return [where_to_pay(recharge), f"VAT registration number: {number}" if number else ""]
 
 
 def _vat_number(recharge):

@@ -172,8 +172,10 @@ def _who_is_reminded(recharges):
 def recharge(request, recharge):
     """What is owed, how it is paid, and the payments so far."""
     rows = list(recharge.payments.select_related("recorded_by", "confirmed_by").order_by("pk"))
+    is_to_pay = recharge.unrecorded_pence and recharge.route == Recharge.Route.INVOICE
     context = {
         "recharge": recharge,
+        "where_to_pay": document.where_to_pay(recharge) if is_to_pay else "",
         "payments": rows,
         "to_confirm": payments.asked_to_confirm_for([recharge], request.user),
         "added_pence": recharge.added_by_others(rows),

@@ -395,6 +395,20 @@ def test_the_credit_note_is_for_the_whole_invoice_even_if_only_part_was_paid(sev
     assert said in " ".join(emails_to(seven.heads[1])[-1].text.split())
 
 
+def test_the_page_of_an_invoice_says_where_to_pay_until_it_is_paid(seven, sign_in):
+    fee = seven.issued(into_fund=seven.fund(), vat_pence=0).recharges.get(debtor_school=seven.schools[1])
+    PaymentTerms.objects.create(group=seven.cluster, pay_to="Sort code 12-34-56")
+    client = sign_in(seven.heads[1])
+    assert "Where to pay Sort code 12-34-56" in words(client.get(page("recharge", fee)))
+    assert queries(client, page("recharge", fee)) <= 12
+
+    confirm_payment(record(fee, reference="B1", by=seven.heads[1]), by=seven.organiser)
+
+    assert "Where to pay" not in words(client.get(page("recharge", fee)))
+    PaymentTerms.objects.update(pay_to="")
+    assert "how to pay" not in on_paper(fee)
+
+
 def test_the_invoice_for_a_fee_says_how_to_pay(seven, steward, emails_to):
     PaymentTerms.objects.create(group=factories.cluster(), pay_to="Sort code 65-43-21")
     fee = seven.issued(into_fund=seven.fund(), vat_pence=0).recharges.first()
