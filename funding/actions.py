@@ -26,7 +26,7 @@ def set_up(budget, *, by):
     budget.fund = open_fund(Fund(group=budget.group, name=budget.name), by=by)
     constraints.save(budget)
     enter(budget.fund, pence=budget.amount_pence, text="Money to award", by=by)
-    history.record(f"can award {budget.amount}: {budget}", by=by, group=budget.group, about=budget)
+    history.record(f"set up {budget}, with {budget.amount} to award", by=by, group=budget.group, about=budget)
     emails.set_up(budget, by=by)
     return budget
 
@@ -69,7 +69,7 @@ def change(budget, *, seen, by):
         if not by.has_perm(Permission.FUND_VIEW, before.fund) and -more > max(left_in(before.fund), 0):
             raise ValidationError(NOT_ENOUGH.format(before.fund))
         enter(before.fund, pence=more, text="More money to award" if more > 0 else "Less money to award", by=by)
-        history.record(f"can award {budget.amount} now: {budget}", by=by, group=before.group, about=budget)
+        history.record(f"changed {budget} to {budget.amount}", by=by, group=before.group, about=budget)
         emails.amount_changed(budget, before, by=by)
     if rules := _changed_rules(budget, before):
         history.record(f"changed {budget}: {listed(rules)}", by=by, group=before.group, about=budget)

@@ -64,7 +64,7 @@ def disagree(request, *, text, by):
     answer_by = school_day_after(timezone.localdate(), DAYS_TO_ANSWER, authority=request.budget.group.authority)
     disagreement = Disagreement(request=request, text=text, person=by, answer_by=answer_by)
     constraints.save(disagreement)
-    history.record(f"{request.school} disagrees with a decision", by=by, group=request.budget.group, about=request)
+    history.record(f"disagreed with a decision for {request.school}", by=by, group=request.budget.group, about=request)
     emails.disagreed(request, disagreement, by=by)
     return request
 
@@ -92,6 +92,6 @@ def answer(disagreement, *, text, is_decided_again, by):
         request.votes.filter(interest__in=["", OWN_SCHOOL]).delete()  # what people declared themselves stays
         if request.is_urgent:
             request_emails.urgent(FundingRequest.objects.locked(request), by=by)  # read again: its votes were deleted
-    history.record(f"answered {request.school}, which disagrees", by=by, group=request.budget.group, about=request)
+    history.record(f"answered the disagreement of {request.school}", by=by, group=request.budget.group, about=request)
     emails.answered(request, disagreement, by=by)
     return request

@@ -202,6 +202,19 @@ def test_whoever_awards_the_reserve_is_asked_to_decide_again(money, cast, sign_i
     assert subjects[cast.organiser.email] == ["Moss Bank asks for £1,000.00, which can’t wait"]
 
 
+def test_deciding_again_says_that_what_is_promised_can_be_awarded_too(money, cast, sign_in):
+    money.sits(cast.organiser, cast.brook_lane, awards_reserve=True)
+    request = money.award(money.request(is_urgent=True), outcome="part", pence=600_00, by=cast.organiser)
+    head, officer = sign_in(cast.member), sign_in(cast.officer)
+    press(head, head.get(at("disagree", request)), text="We need it.")
+    press(officer, officer.get(at("answer_disagreement", request)), text="They do.", is_decided_again="yes")
+    organiser = sign_in(cast.organiser)
+
+    assert "replaces the £600.00 already promised" in text(organiser.get(at("request", request)))
+    history = words(organiser.get(reverse("clusters:group_history", args=[cast.cluster.slug])))
+    assert f"{cast.member} disagreed with a decision for {cast.moss_bank}" in history
+
+
 def test_only_those_who_can_answer_a_disagreement_are_offered_to(money, cast, sign_in):
     request = money.award(money.request(), outcome="no", by=cast.organiser)
     head = sign_in(cast.member)
