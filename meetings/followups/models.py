@@ -151,4 +151,6 @@ class Followup(models.Model):
         """ "Done", "Dropped: the council pays" or "Due 5 January"."""
         if self.dropped_at:
             return f"Dropped: {self.why_dropped}"
-        return "Done" if self.done_at else f"Due {self.due_on:%-d %B}"
+        if self.done_at:
+            return "Done"
+        return f"Due {self.due_on:%-d %B}" if dates.is_near(self.due_on) else f"Due {dates.short_day(self.due_on)}"

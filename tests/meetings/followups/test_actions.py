@@ -41,3 +41,8 @@ def test_it_needs_someone_who_sees_the_meeting_and_a_day_after_it(cast, begun, c
 
     with pytest.raises(ValidationError, match=problem):
         record(begun, text="Ask", owner=getattr(cast, given["owner"]), due_on=given["due_on"], by=cast.organiser)
+
+
+def test_an_action_that_is_due_far_ahead_has_its_year():
+    assert Followup(due_on=date(2027, 1, 5)).state == "Due 5 January"
+    assert Followup(due_on=date(2027, 11, 18)).state == "Due 18 November 2027"
