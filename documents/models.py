@@ -58,6 +58,13 @@ class StoredFile(models.Model):
             raise
         return stored
 
+    def is_same_as(self, upload):
+        """Whether a checked upload has the same name and content. After Back, a browser still has the file chosen."""
+        if (self.file_name, self.size) != (upload.name, upload.content.size):
+            return False
+        with self.file.open() as file:
+            return file.read() == b"".join(upload.content.chunks())
+
     @property
     def kind(self):
         """ "PDF", as people know it."""

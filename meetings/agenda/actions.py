@@ -191,7 +191,7 @@ def change(item, *, place=None, paper=None, seen, by):
         gave_views = who_may_see(meeting, [view.given_by for view in item.views.select_related("given_by")])
         line = f"{by} changed “{before}”{to_new} on the agenda"
         outbox.tell(line, to=[*who_booked(meeting), *gave_views], about=meeting, by=by)
-    if paper and not _has_already(item, paper):
+    if paper and not any(each.is_same_as(paper) for each in item.papers.all()):
         _store(item, paper, by=by)
 
 
@@ -300,15 +300,6 @@ def renumber(items):
         if item.position != position:
             item.position = position
             item.save(update_fields=["position"])
-
-
-def _has_already(item, upload):
-    """Whether the same file is one of the item's papers. After Back, a browser still has it chosen."""
-    for paper in item.papers.filter(file_name=upload.name, size=upload.content.size):
-        with paper.file.open() as file:
-            if file.read() == b"".join(upload.content.chunks()):
-                return True
-    return False
 
 
 def _store(item, upload, *, by):

@@ -44,7 +44,7 @@ def test_the_page_for_a_new_version_counts_the_governors_who_hear_of_it(cast, si
     told()
 
     shown = text(client.get(page))
-    send(client, page, file=upload())
+    send(client, page, file=upload("revised.pdf"))
 
     assert told().keys() == {cast.member.email, cast.governor.email}
     assert "2 other people see this in their daily summary" in shown

@@ -124,10 +124,20 @@ def test_a_new_version_is_what_readers_get_and_the_organiser_can_read_the_first(
     assert sign_in(cast.member).get(first).status_code == 403
 
 
+def test_the_same_file_again_is_no_new_version(cast, organiser):
+    document = factories.document(cast.cluster, cast.organiser)
+    send(organiser, page("replace", document), file=upload())
+
+    refused = send(organiser, page("replace", document), file=upload())
+
+    assert "This file is already the newest version." in text(refused)
+    assert document.versions.count() == 2
+
+
 def test_who_had_not_seen_the_newest_version_replaces_nothing(cast, organiser):
     document = factories.document(cast.cluster, cast.organiser)
     opened = organiser.get(page("replace", document))
-    actions.replace(document, checked(), seen=1, by=cast.organiser)
+    actions.replace(document, checked("theirs.pdf"), seen=1, by=cast.organiser)
 
     refused = press(organiser, opened, file=upload())
 
