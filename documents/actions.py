@@ -28,17 +28,14 @@ def add(document, upload, *, is_quiet=False, by):
 def replace(document, upload, *, seen, is_quiet=False, by):
     """Make the checked `upload` the version after number `seen`, the newest that `by` knew of; earlier ones are kept.
 
-    Raises ValidationError where someone was faster, for the same file, a withdrawn document and a closed group.
+    Raises ValidationError where someone was faster, for a withdrawn document, and in a closed group.
     """
     Group.objects.lock_open(document.group)
     document = Document.objects.locked(document)
     if document.withdrawn_at:
         raise ValidationError("This document is withdrawn. Put it back first.")
-    newest = document.versions.first()
-    if newest.number != seen:
+    if document.versions.first().number != seen:
         raise ValidationError(MEANWHILE)
-    if newest.is_same_as(upload):
-        raise ValidationError("This file is already the newest version.")
     return _add_version(document, upload, number=seen + 1, is_quiet=is_quiet, by=by)
 
 

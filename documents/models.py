@@ -62,8 +62,11 @@ class StoredFile(models.Model):
         """Whether a checked upload has the same name and content. After Back, a browser still has the file chosen."""
         if (self.file_name, self.size) != (upload.name, upload.content.size):
             return False
-        with self.file.open() as file:
-            return file.read() == b"".join(upload.content.chunks())
+        try:
+            with self.file.open() as file:
+                return file.read() == b"".join(upload.content.chunks())
+        except FileNotFoundError:  # it's lost, and they upload it again
+            return False
 
     @property
     def kind(self):

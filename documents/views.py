@@ -2,6 +2,7 @@
 
 import logging
 
+from django.core.exceptions import ValidationError
 from django.http import FileResponse, Http404
 from django.shortcuts import render
 from django.urls import reverse
@@ -109,6 +110,8 @@ def replace(request, document):
 
     def act(form):
         typed = form.cleaned_data
+        if newest.is_same_as(typed["file"]):
+            raise ValidationError("This file is already the newest version.")
         actions.replace(document, typed["file"], seen=newest.number, is_quiet=typed["is_quiet"], by=request.user)
 
     return form_page(

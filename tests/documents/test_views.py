@@ -134,6 +134,17 @@ def test_the_same_file_again_is_no_new_version(cast, organiser):
     assert document.versions.count() == 2
 
 
+def test_a_file_that_the_store_has_lost_can_be_uploaded_again(cast, organiser):
+    document = factories.document(cast.cluster, cast.organiser)
+    send(organiser, page("replace", document), file=upload())
+    lost = document.versions.first().file
+    lost.storage.delete(lost.name)
+
+    send(organiser, page("replace", document), file=upload())
+
+    assert content(organiser.get(document.get_absolute_url())) == PDF
+
+
 def test_who_had_not_seen_the_newest_version_replaces_nothing(cast, organiser):
     document = factories.document(cast.cluster, cast.organiser)
     opened = organiser.get(page("replace", document))
