@@ -1,6 +1,7 @@
 """Why a shared invoice can't be issued or cancelled. Its page says so beforehand, and the action checks again."""
 
 from clusters import members
+from clusters.models import Succession
 from common import wording
 from ledger.models import Fund, Recharge, SharedInvoice
 from ledger.parties import (
@@ -53,6 +54,7 @@ def left_before_the_year(invoice, shares):
         return []
     staying = invoice.group.memberships.not_ended().exclude(ends_on__lte=invoice.delivered_on)
     staying = set(staying.values_list("school", flat=True))
+    staying |= Succession.objects.former_schools(staying).keys()  # an academy stays under another name
     if not (left := [str(share.school) for share in shares if share.school_id not in staying]):
         return []
     said = f"{wording.listed(left)} will have left before the year of this fee begins."

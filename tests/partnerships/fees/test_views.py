@@ -7,11 +7,13 @@ from django.utils import timezone
 from ledger import actions as ledger
 from ledger.corrections.actions import correct
 from ledger.models import Agreement
+from ledger.refusals import left_before_the_year
 from outbox.models import Email
 from partnerships import years
 from partnerships.fees import actions
 from partnerships.models import FeeScheme
 from tests import factories
+from tests.closing import converts
 from tests.pages import confirm, press, queries, send, submit, text
 from tests.present import NOW
 
@@ -149,3 +151,12 @@ def test_issuing_next_years_fee_warns_of_a_school_that_has_given_notice(
 
     assert "Issue the recharges</" in shown.replace("\n", "")
     assert (f"{cast.moss_bank} will have left before the year of this fee begins" in shown) == is_warned
+
+
+def test_a_school_that_becomes_an_academy_has_not_left(cast, partnership, scheme):
+    total = actions.bill_of(partnership, YEAR + 1).total_pence
+    invoice = actions.collect(partnership, year=YEAR + 1, seen_pence=total, by=cast.lead).invoice
+
+    converts(cast.moss_bank, by=cast.officer)
+
+    assert left_before_the_year(invoice, invoice.shares.all()) == []
