@@ -250,8 +250,9 @@ def confirm(request, course):
         short = f"It is {count(course.missing, 'person', 'people')} short of the minimum of {course.minimum}."
         free = gives_time_to_cancel(course) and " Schools get three school days to cancel for free."
         warnings = [f"{short}{price or ''}{free or ''}"]
-    if is_ahead := course.sessions.not_over().exists():
-        warnings += _too_little_room(course, course.sessions.not_cancelled())
+    sessions = course.sessions.not_cancelled()
+    if is_ahead := any(not session.is_over for session in sessions):
+        warnings += _too_little_room(course, sessions)
     return form_page(
         request,
         None,
