@@ -31,8 +31,8 @@ WITH_MINUTES = re.compile(
 ABOUT_MINUTES = re.compile(
     rf"""\b(?: (?:by|for|of|than|to)\ (?:\d{HOURS})? \d+\ ?min\w*
     | \d{HOURS},\ ?\d+\ ?min\w*\)?
-    | (?<!report\ )(?<!feed\ )(?:back|forward)\ \d+\ minutes
-    | (?<!in\ )(?:{"|".join(MONTHS)})\ \d+\ minutes )\.?$""",
+    | (?:moved?|put|push|shift|bring)\ (?:.*\ )?(?:back|forward)\ \d+\ minutes
+    | (?<!in\ )(?<!for\ )(?:{"|".join(MONTHS)})\ \d+\ minutes )\.?$""",
     re.IGNORECASE | re.VERBOSE,
 )
 """Where the minutes belong to the words, or may: "Extend the day by 15 minutes", "Directed time: 5 hours, 10 min",

@@ -17,14 +17,14 @@ WHO_AND_WHEN = re.compile(r"([Aa]ll \w+|(Mrs?|Ms|Dr)\.? [A-Z]\w+|[A-Z]\w+ (and|&
 """What says nothing of the task: "All heads", "Mr Jones", "Jane and Sarah by half term"."""
 TITLES = {"Mr", "Mrs", "Ms", "Miss", "Mx", "Dr"}
 BY = re.compile(
-    # Without a comma before it, "by 1/3" may be a third.
-    r"(?:,\s*by\s+(?!1/2 an? )|\s*\bby\s+(?!(?:1/[2-5]|2/3|3/4)(?!\d|[/.]\d)))"
-    r"(?:\w+day\s+)?(?P<day>\d{1,2})(?:st|nd|rd|th)?"
+    r",?\s*\bby\s+(?:\w+day\s+)?(?P<day>\d{1,2})(?:st|nd|rd|th)?"
     rf"(?:\s+(?P<name>{'|'.join(f'{month[:3]}(?:{month[3:]})?' for month in MONTHS)}|sept)"
-    r"|(?:/|\.(?=\d\d?\.\d))(?P<month>\d{1,2}))\b"  # but not "by 1.5"
+    r"|(?:/(?!2 an? )|\.(?=\d\d?\.\d))(?P<month>\d{1,2}))\b"  # but not "by 1/2 a day" or "by 1.5"
     r"(?:(?:[\s/.]+20|[/.])(?P<year>\d\d)\b)?",
     re.IGNORECASE,
 )
+FRACTION = re.compile(r"\bby\s+(?:1/[2-5]|2/3|3/4)$", re.IGNORECASE)
+"""After a task it may be no day: "Cut agency spend by 1/3"."""
 JUST_PAST = timedelta(days=60)
 """A day this soon before the meeting isn't taken for next year's: "Chase the return that was due by 18 December"."""
 MOST_SUGGESTIONS = 100
@@ -117,6 +117,7 @@ def _action(item, found, last_sentence, rows, day):
     name = re.escape(called).replace("'", "['’]")
     rest = re.sub(rf"\b{name}(?!\w)", "", what).strip(" ,.:–-()") if called else what.strip(" ,.")
     if len(rest.split()) > 1 and not (found["before"].strip() and WHO_AND_WHEN.fullmatch(rest)):
+        due_on = None if by and FRACTION.search(by[0]) else due_on
         text = BY.sub("", found["what"], count=1) if due_on else found["what"]  # a second date stays in it
         text, has_the_words = text.strip(" ,."), True
     else:

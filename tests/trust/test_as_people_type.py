@@ -144,7 +144,8 @@ def test_the_minutes_of_an_earlier_meeting_are_not_how_long_an_item_takes(cast):
         ("Cover for 2 HLTAs 10 mins", "Cover for 2 HLTAs", 10),
         ("Directed time: 5 hours, 10 min", "Directed time: 5 hours, 10 min", None),
         ("Push the start back 10 minutes", "Push the start back 10 minutes", None),
-        ("Approval for December 18 minutes", "Approval for December 18 minutes", None),
+        ("The way forward 15 minutes", "The way forward", 15),
+        ("Plan for September 10 minutes", "Plan for September", 10),
         ("Report back 10 minutes", "Report back", 10),
         ("SATs in May 10 minutes", "SATs in May", 10),
         ("Extend the day by 1 hour 15 minutes", "Extend the day by 1 hour 15 minutes", None),
@@ -331,6 +332,7 @@ def test_a_list_with_only_headings_is_called_so(cast):
         ("9:30 – 10:30\tKeynote\tDr A Smith\tHall", "Keynote", "Dr A Smith, Hall", None),
         ("9:30\t10:30\tKeynote\t\t(20 places)", "Keynote", "", 20),
         ("9:30\t–\t10:30\tKeynote,\tDr A Smith", "Keynote", "Dr A Smith", None),
+        ("9:30\tKeynote:\tReading\t-\tAnn Lee\tHall", "Keynote: Reading - Ann Lee", "Hall", None),
         ("9:30\tam\tKeynote", "Keynote", "", None),
         ("9:30 Workshop B, room 4 (max 20)", "Workshop B", "room 4", 20),
         ("9:30 Year 7, 8 and 9 readers, room 4", "Year 7, 8 and 9 readers", "room 4", None),
@@ -346,6 +348,6 @@ def test_the_parts_of_a_line_of_a_programme(line, title, detail, places):
 
 
 def test_speakers_can_be_pasted_from_a_table():
-    pasted = "Dr A Smith\t\tLeeds\nDr\tBeth Lawson\tNorthmoor"
+    pasted = "Dr A Smith\t\tLeeds\nMrs\tBeth Lawson\tNorthmoor"
 
-    assert EventForm.base_fields["speakers"].clean(pasted) == ["Dr A Smith, Leeds", "Dr Beth Lawson, Northmoor"]
+    assert EventForm.base_fields["speakers"].clean(pasted) == ["Dr A Smith, Leeds", "Mrs Beth Lawson, Northmoor"]

@@ -21,11 +21,13 @@ from training.models import Course, ProgrammeItem
 class PartsField(LinesField):
     """Lines whose parts are separated by commas, or are the cells of a pasted table."""
 
+    WORD = re.compile(r"\b(?!(?:mrs|miss|prof|mins?)\b)[^\W\d]{3}", re.IGNORECASE)
+
     def line_of(self, cells):
-        """What stands before the first word, such as a time, a bullet or "Dr", is no part of its own."""
+        """What stands before the first word, such as a time, a bullet or "Mrs", is no part of its own."""
         cells = [cell for cell in (cell.strip().strip(",") for cell in cells) if cell]
-        first = next((at for at, cell in enumerate(cells) if re.search(r"[^\W\d]{3}", cell)), len(cells))
-        return " ".join([*cells[:first], ", ".join(cells[first:])])
+        first = next((at for at, cell in enumerate(cells) if self.WORD.search(cell)), len(cells))
+        return " ".join([*cells[:first], re.sub(r"(?<![:–-])\t(?![–-])", ", ", "\t".join(cells[first:]))])
 
 
 class ProgrammeField(PartsField):

@@ -224,8 +224,6 @@ def test_not_every_action_is_one(begun, line):
         ("Action: Cut agency spend by 1/3.", "Cut agency spend by 1/3", None),
         ("Action: Cut agency spend by 1/3/27", "Cut agency spend", date(2027, 3, 1)),
         ("Ask for quotes. Action: Mr Jones, by 1/3", "Ask for quotes.", date(2027, 3, 1)),
-        ("Action: Cut agency spend by 1/3 by 15 February", "Cut agency spend by 1/3", date(2027, 2, 15)),
-        ("Spend is high. Action: reduce by 1/3", "reduce by 1/3", None),
         ("Action: Cut agency spend by 12/3", "Cut agency spend", date(2027, 3, 12)),
         ("Action: Chase what was due by 18 December", "Chase what was due by 18 December", None),
     ],

@@ -359,7 +359,7 @@ def test_a_half_term_can_be_given_by_its_first_day_and_its_length(line):
     [
         ("Half term starts 24 October", "(9 days)"),
         ("Half term starts Wednesday 28 October", "(one week)"),
-        ("Occasional holiday 19 October", "(one week before half term)"),
+        ("Term ends 23 October\nOccasional holiday 19 October", "(one week before half term)"),
     ],
 )
 def test_other_lengths_close_no_school(line, length):
