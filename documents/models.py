@@ -65,7 +65,7 @@ class StoredFile(models.Model):
         try:
             with self.file.open() as file:
                 return file.read() == b"".join(upload.content.chunks())
-        except FileNotFoundError:  # it's lost, and they upload it again
+        except FileNotFoundError:  # so that a lost file can be uploaded again
             return False
 
     @property

@@ -17,12 +17,12 @@ from clusters.permissions.table import BOARD, SOLE, Job, job_name
 from common.forms import EmailField
 from common.wording import comparable, has_last_name
 
-NO_NAME = re.compile(r"\W*(vacant( post)?|vacancy|tb[acd]|n/a|unknown|to be (confirmed|appointed))\W*", re.IGNORECASE)
+VACANCY = re.compile(r"\W*(vacant( post)?|vacancy|tb[acd]|n/a|unknown|to be (confirmed|appointed))\W*", re.IGNORECASE)
 
 
 def _check_name(person):
     """Raises ValidationError if they'd be invited under something that can't be a name, such as "Vacant"."""
-    if NO_NAME.fullmatch(NameField(required=False).clean(person.name)) and person.has_email:
+    if VACANCY.fullmatch(NameField(required=False).clean(person.name)) and person.has_email:
         raise ValidationError("That isn’t a name. If nobody has the role yet, delete that row")
 
 
@@ -67,7 +67,7 @@ class InvitationsForm(ListForm):
                 choices=[("", "Choose a role"), *self._jobs, (LEAVE_OUT, "Leave them out")],
                 error_messages={"required": f"Choose {person.called}’s role, or leave them out"},
             )
-        if not person.has_email and not NO_NAME.fullmatch(person.name):
+        if not person.has_email and not VACANCY.fullmatch(person.name):
             name = f"email-{person.number}"
             self.fields[name] = EmailField(
                 label=f"What is {person.called}’s email address?",
@@ -112,10 +112,8 @@ class InvitationsForm(ListForm):
         for each person whose address an earlier row has, or someone else's account."""
         cleaned, found, self.left_out, self.same_address = super().clean(), {}, [], []
         for person in self.people:
-            school, email = (
-                self.school_of(person),
-                cleaned.get(f"email-{person.number}", person.has_email and person.email),
-            )
+            school = self.school_of(person)
+            email = cleaned.get(f"email-{person.number}", person.email if person.has_email else "")
             job = person.job or cleaned.get(f"job-{person.number}")
             if not school or not email or job in (None, LEAVE_OUT):
                 self.left_out.append(person.called)

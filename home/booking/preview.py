@@ -313,13 +313,16 @@ class PreviewOfSeveral(Preview):
 
     @cached_property
     def days(self):
-        """Those that are ticked; at first the one that suits best, once schools have had a week to answer. An earlier
-        day stays if it isn't the one that was suggested."""
+        """Those that are ticked; at first the one that suits best, once schools have had a week to answer."""
         chosen, in_a_week = self.form.chosen_days, self.form.in_a_week
         is_new = not self.form.is_bound or self.form.data.get("step") == "several"
-        if is_new and (not chosen or (chosen[0] <= in_a_week and chosen[0] in (in_a_week, self._best_day()))):
+        if is_new and (not chosen or self._is_early_suggestion(chosen[0])):
             return [self._best_day(soonest=in_a_week + ONE_DAY)]
         return chosen
+
+    def _is_early_suggestion(self, day):
+        """Whether the form for one day suggested `day`, and it leaves schools less than a week to answer."""
+        return day == self.form.in_a_week or (day < self.form.in_a_week and day == self._best_day())
 
     @property
     def warnings(self):

@@ -24,7 +24,7 @@ BY = re.compile(
     re.IGNORECASE,
 )
 FRACTION = re.compile(r"\bby\s+(?:1/[2-5]|2/3|3/4)$", re.IGNORECASE)
-"""After a task it may be no day: "Cut agency spend by 1/3"."""
+"""After a task, this may be a fraction and not a date: "Cut agency spend by 1/3"."""
 JUST_PAST = timedelta(days=60)
 """A day this soon before the meeting isn't taken for next year's: "Chase the return that was due by 18 December"."""
 MOST_SUGGESTIONS = 100

@@ -100,7 +100,7 @@ class TermDates:
             if days.first < days.last:
                 self._add(days.first, days.last, "term" if TERM.search(days.words) else meaning)
             elif meaning == "closed" and WEEK.search(days.words):
-                self._add(days.first, days.first + (4 - days.first.weekday()) % 7 * ONE_DAY)  # until Friday
+                self._add(days.first, _friday_from(days.first))
             else:
                 self._add_day(days.first, meaning)
             if days is found[-1] and days.first == days.last and meaning in ("closed", "holidays_start"):
@@ -109,8 +109,7 @@ class TermDates:
     def _add_length(self, first, words):
         """Holidays from a Monday or the weekend before it, if the `words` after that day say how long they are."""
         if (said := LENGTH.fullmatch(words)) and first.weekday() in (5, 6, 0):
-            friday = first + (4 - first.weekday()) % 7 * ONE_DAY
-            self._holidays.append((first, friday + timedelta(weeks=1 if said["two"] else 0)))
+            self._holidays.append((first, _friday_from(first) + timedelta(weeks=1 if said["two"] else 0)))
 
     def _is_listed_below_its_term(self, days):
         """Whether `days` are a holiday after all the terms so far, which a year earlier is the half term that one of
@@ -210,6 +209,11 @@ def _middle_of(words):
         return date(int(years[1]) + 1, 2, 1)
     year = YEAR.search(words)
     return year and date(int(year[0]), 7, 1)
+
+
+def _friday_from(day):
+    """`day` if it's a Friday, or else the next one."""
+    return day + (4 - day.weekday()) % 7 * ONE_DAY
 
 
 def _is_summer(first, last):

@@ -24,7 +24,7 @@ class PartsField(LinesField):
     WORD = re.compile(r"\b(?!(?:mrs|miss|prof|mins?)\b)[^\W\d]{3}", re.IGNORECASE)
 
     def line_of(self, cells):
-        """What stands before the first word, such as a time, a bullet or "Mrs", is no part of its own."""
+        """Join the cells with commas. A time, a bullet or "Mrs" at the start is followed by a space instead."""
         cells = [cell for cell in (cell.strip().strip(",") for cell in cells) if cell]
         first = next((at for at, cell in enumerate(cells) if self.WORD.search(cell)), len(cells))
         return " ".join([*cells[:first], re.sub(r"(?<![:–-])\t(?![–-])", ", ", "\t".join(cells[first:]))])

@@ -207,11 +207,11 @@ class ProgrammeItem(models.Model):
         r"|(?<!\d)\s+[-–—]\s+\d+\s(?![-–—]|[ap]\.?m\b|noon|midday)"
     )
     """In "6:30pm - 10 ways to read" and "9:30 - 1:1 tutoring", the number isn't when it ends."""
-    NUMBERS = r"\d(?:,\ ?\d+)+\ (?:and|&|or)\ \d"
+    LIST_OF_NUMBERS = r"\d(?:,\ ?\d+)+\ (?:and|&|or)\ \d"
     """The comma in "Years 7, 8 and 9" doesn't end a title."""
     LINE = re.compile(
         rf"""(?P<at>{TIME})(?:(?!{TITLE_WITH_NUMBER})\s*(?:to|[-–—])\s*(?P<until>{TIME}))?
-        [\s:,–—-]+(?P<title>(?:{NUMBERS}|[^,])+?)(?:,\s*(?P<detail>.+?))??
+        [\s:,–—-]+(?P<title>(?:{LIST_OF_NUMBERS}|[^,])+?)(?:,\s*(?P<detail>.+?))??
         (?:,?\s*\((?!20\d\d\))(?:max(?:imum)?[.:]?\ )?(?P<capacity>\d{{1,4}})(?:\ (?:places?|people))?\))?$""",
         re.VERBOSE | re.IGNORECASE,
     )
