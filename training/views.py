@@ -33,6 +33,7 @@ from training.places.actions import HAS_BEGUN, counted, gives_time_to_cancel, ta
 from training.places.forms import NamesForm
 from training.places.models import Place
 from training.places.schools import own_schools, schools_of, schools_that_send
+from training.sessions.views import too_little_room
 
 CHANGES_AWARDS = (
     "Another provider, qualification or time to renew also changes the record of everyone who has already attended. "
@@ -159,7 +160,7 @@ def open_(request, course):
         lambda _: actions.open_for_places(course, by=request.user),
         title="Open the course for places",
         rows=[("Sessions", when or "None yet. Schools won’t know when the course is")],
-        warnings=_too_little_room(course, sessions),
+        warnings=too_little_room(course, sessions),
         happens=[*happens, *members.not_signed_up(schools)],
         told=told,
         button="Open the course",
@@ -167,15 +168,6 @@ def open_(request, course):
         done=f"The course is open{', and we’re telling the schools' if told else ''}.",
         back=course,
     )
-
-
-def _too_little_room(course, sessions):
-    """A warning, in a list, if schools can reserve more places than the `sessions` hold."""
-    room = sum(session.capacity for session in sessions)
-    if not 0 < room < course.maximum:
-        return []
-    said = f"The course has {course.maximum} places, but its sessions have room for only {room}."
-    return [f"{said} Add a session, make more room or lower the maximum."]
 
 
 @requires(Permission.COURSE_RUN, on=Course)
@@ -252,7 +244,7 @@ def confirm(request, course):
         warnings = [f"{short}{price or ''}{free or ''}"]
     sessions = course.sessions.not_cancelled()
     if is_ahead := any(not session.is_over for session in sessions):
-        warnings += _too_little_room(course, sessions)
+        warnings += too_little_room(course, sessions)
     return form_page(
         request,
         None,

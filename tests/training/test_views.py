@@ -267,6 +267,19 @@ def test_the_organiser_is_warned_of_more_places_than_the_sessions_hold(cast, dra
     assert "The course has 12 places, but its sessions have room for only 10." in text(client.get(page(step, course)))
 
 
+@pytest.mark.parametrize(("capacity", "is_warned"), [(6, False), (5, True)])
+def test_the_organiser_is_warned_before_a_session_gets_too_small(cast, draft, on, sign_in, capacity, is_warned):
+    course = actions.commission(draft(maximum=12), sessions=[on(14), on(21)], by=cast.organiser)
+    first, second = course.sessions.all()
+    course.sessions.filter(pk=second.pk).update(capacity=6)
+    client = sign_in(cast.organiser)
+
+    answer = press(client, client.get(page("change_session", first)), capacity=capacity)
+
+    assert ("its sessions have room for only 11." in text(answer)) is is_warned
+    assert (course.sessions.first().capacity == capacity) is not is_warned
+
+
 def test_opening_says_first_who_is_told_and_whom_to_contact(cast, draft, sign_in):
     factories.membership(cast.cluster, factories.school("Quiet Lane Primary School"))
     course = actions.commission(draft(), by=cast.organiser)

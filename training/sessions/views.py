@@ -29,7 +29,7 @@ def add_session(request, course):
         title="Add a session",
         adds="a session",
         lead="We’ll tell schools that haven’t chosen a session yet." if course.opened_at else "Nobody is told yet.",
-        check=_closed_schools,
+        check=lambda form: _check(form.instance),
         button="Add the session",
         refusal=course.why_closed,
         done="The session has been added.",
@@ -50,7 +50,7 @@ def change_session(request, session):
         title="Change a session",
         lead=f"Currently {session}, {session.where}. {told}",
         happens=days_to_cancel("If the day changes", session.course) if session.taken and not session.has_begun else [],
-        check=_closed_schools,
+        check=lambda form: _check(form.instance, before=session),
         button="Save the session",
         refusal=session.why_fixed,
         done="The session is saved.",
@@ -58,13 +58,26 @@ def change_session(request, session):
     )
 
 
-def _closed_schools(form):
-    """What to check before a session is saved on a day on which schools of the group are closed."""
-    session = form.instance
-    schools = session.course.schools()
+def _check(session, *, before=None):
+    """What to check before `session` is saved: days on which schools of the group are closed, and whether the course
+    still has room if the session is smaller than `before`."""
+    course = session.course
+    schools = course.schools()
     days = [[dates.in_london(at).date() for at in times] for times in session.times]
     warnings = [*closures.warnings(schools, first, last) for first, last in days]
-    return warnings and {"title": "Check the date", "lead": f"{session}.", "warnings": warnings}
+    title = "Check the date" if warnings else "Check the places"
+    if before and before.taken <= session.capacity < before.capacity:  # fewer than are taken is refused
+        warnings += too_little_room(course, [session, *course.sessions.not_cancelled().exclude(pk=session.pk)])
+    return warnings and {"title": title, "lead": f"{session}.", "warnings": warnings}
+
+
+def too_little_room(course, sessions):
+    """A warning, in a list, if schools can reserve more places than the `sessions` hold."""
+    room = sum(session.capacity for session in sessions)
+    if not 0 < room < course.maximum:
+        return []
+    said = f"The course has {course.maximum} places, but its sessions have room for only {room}."
+    return [f"{said} Add a session, make more room or lower the maximum."]
 
 
 @requires(Permission.COURSE_RUN, on=Session)
