@@ -101,12 +101,17 @@ def _carries_others(recharge):
 def _how_to_move(journal):
     if not is_member(journal.debtor) and not is_maintained(journal.creditor):
         return "The fund pays this amount, without VAT."
+    return councils_differ(journal) or BY_JOURNAL
+
+
+def councils_differ(journal):
+    """What to do about an unpaid `journal` between schools that have different councils by now; otherwise empty."""
     councils = {party.authority_id for party in (journal.debtor, journal.creditor) if is_member(party)}
     if len(councils) > 1 and journal.left_pence:
         return (
             "The schools had the same council when the cost was shared. Ask both councils how to move the amount now."
         )
-    return BY_JOURNAL
+    return ""
 
 
 def where_to_pay(recharge):

@@ -172,10 +172,11 @@ def _who_is_reminded(recharges):
 def recharge(request, recharge):
     """What is owed, how it is paid, and the payments so far."""
     rows = list(recharge.payments.select_related("recorded_by", "confirmed_by").order_by("pk"))
-    is_to_pay = recharge.unrecorded_pence and recharge.route == Recharge.Route.INVOICE
+    to_pay_by = recharge.route if recharge.unrecorded_pence else None
     context = {
         "recharge": recharge,
-        "where_to_pay": document.where_to_pay(recharge) if is_to_pay else "",
+        "where_to_pay": document.where_to_pay(recharge) if to_pay_by == Recharge.Route.INVOICE else "",
+        "councils_differ": document.councils_differ(recharge) if to_pay_by == Recharge.Route.JOURNAL else "",
         "payments": rows,
         "to_confirm": payments.asked_to_confirm_for([recharge], request.user),
         "added_pence": recharge.added_by_others(rows),

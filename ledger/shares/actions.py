@@ -14,6 +14,7 @@ from ledger.models import Agreement, Share, SharedInvoice
 from ledger.parties import speaks_for
 from ledger.recharges.calculation import new_recharges
 from ledger.shares import emails
+from ledger.shares.asking import who_pays_more_than_asked
 from ledger.shares.models import A_YEAR, ASKING, QuestionedInvoice, with_silence
 from outbox.models import Email
 
@@ -31,9 +32,9 @@ def agree(share, *, by):
     _answer(share, agreed_at=timezone.now(), queried_at=None, reason="", **NO_REPLY, by=by)
     QuestionedInvoice.objects.filter(invoice=share.invoice, school=share.school).update(ends_at=timezone.now())
     _record(f"agreed {possessive(share.school)} share of “{share.invoice}”", share, by=by)
-    emails.agreed(
-        share, is_last=share.invoice in SharedInvoice.objects.filter(pk=share.invoice_id).ready_to_issue(), by=by
-    )
+    is_last = share.invoice in SharedInvoice.objects.filter(pk=share.invoice_id).ready_to_issue()
+    vat_is_new = is_last and who_pays_more_than_asked(share.invoice.shares.by_member(), new_recharges(share.invoice))
+    emails.agreed(share, is_last=is_last, vat_is_new=vat_is_new, by=by)
     return share
 
 

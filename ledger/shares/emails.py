@@ -8,6 +8,7 @@ from ledger.emails import nobody_issues
 from outbox import actions as outbox
 
 ALL_AGREED = "Every school has agreed: the recharges can be issued"
+VAT_IS_NEW = "The recharges can’t be issued yet. Schools that would now pay VAT must agree again"
 
 
 def managers_of(invoice):
@@ -15,17 +16,19 @@ def managers_of(invoice):
     return people_with(WHO_MAY[Permission.INVOICE_CHANGE], on=invoice)
 
 
-def agreed(share, *, is_last, by):
-    """Those who manage the shared invoice read of it in their daily summary. `is_last`: every school has agreed."""
+def agreed(share, *, is_last, vat_is_new, by):
+    """Those who manage the shared invoice read of it in their daily summary. `is_last`: every school has agreed.
+    `vat_is_new`: some of them would now pay more than they were asked."""
     to = managers_of(share.invoice)
     outbox.tell(f"{share.school} agreed its share", to=to, about=share.invoice, by=by)
     if is_last:
-        outbox.tell(ALL_AGREED, to=to, about=share.invoice, by=by)
+        outbox.tell(VAT_IS_NEW if vat_is_new else ALL_AGREED, to=to, about=share.invoice, by=by)
 
 
 def no_longer_agreed(invoice):
     """Take back that every school has agreed `invoice`."""
-    outbox.take_back(ALL_AGREED, about=invoice)
+    for line in ALL_AGREED, VAT_IS_NEW:
+        outbox.take_back(line, about=invoice)
 
 
 def queried(share, *, by):

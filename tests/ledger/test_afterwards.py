@@ -329,6 +329,25 @@ def test_a_school_is_asked_again_if_a_change_of_council_adds_vat(seven, sign_in,
     assert actions.issue(invoice, by=seven.organiser).recharges.get().left_pence == 120_00
 
 
+def test_the_last_answer_doesnt_say_to_issue_if_a_change_of_council_adds_vat(seven, news_to):
+    invoice = seven.asked(net_pence=100_00, vat_pence=20_00, parts={seven.schools[2]: 1})
+    School.objects.filter(pk=seven.schools[2].pk).update(authority=factories.authority("803", "Another council"))
+
+    agree(invoice.shares.get(), by=seven.heads[2])
+
+    assert "Schools that would now pay VAT must agree again" in news_to(seven.organiser)[-1]
+
+
+def test_an_unpaid_journal_says_when_its_schools_have_different_councils(seven, sign_in):
+    journal = seven.issued(net_pence=100_00, parts={seven.schools[2]: 1}).recharges.get()
+    client, said = sign_in(seven.heads[2]), "Ask both councils how to move the amount now"
+    assert said not in words(client.get(journal.get_absolute_url()))
+
+    School.objects.filter(pk=seven.schools[2].pk).update(authority=factories.authority("803", "Another council"))
+
+    assert said in words(client.get(journal.get_absolute_url()))
+
+
 def test_an_invoice_does_not_look_ready_if_schools_must_be_asked_again(seven, sign_in):
     invoice = seven.agreed(net_pence=100_00, vat_pence=20_00, parts={seven.schools[2]: 1, seven.schools[3]: 1})
     School.objects.filter(pk=seven.schools[2].pk).update(authority=factories.authority("803", "Another council"))
