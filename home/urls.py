@@ -53,6 +53,7 @@ urlpatterns = [
     path("reorganisations/<int:pk>/groups/", reorganising.place_groups, name="place_groups"),
     path("reorganisations/<int:pk>/withdraw/", reorganising.withdraw_reorganisation, name="withdraw_reorganisation"),
     path("reorganisation-parts/<int:pk>/", reorganising.reorganisation_part, name="reorganisation_part"),
+    path("reorganisation-parts/<int:pk>/take-back/", reorganising.take_back_agreement, name="take_back_agreement"),
     path("reorganisation-parts/<int:pk>/change/", reorganising.change_council, name="change_council"),
     path("your-data.json", personal_data.own_data, name="own_data"),
     path("accessibility/", views.accessibility, name="accessibility"),

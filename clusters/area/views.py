@@ -46,6 +46,7 @@ def area(request, authority):
         "clusters": [group for group in groups if group.is_cluster],
         "short_of_organisers": [group for group in groups if group.joined_organisers < members.ENOUGH_ORGANISERS],
         "unanswered": Post.objects.unanswered_in_groups_of(authority, timezone.now() - UNANSWERED_AFTER),
+        "parts_to_come": list(authority.parts.announced()),
         "successions": Succession.objects.of_authority(authority).undecided().with_something_to_move().count(),
     }
     return render(request, "clusters/area/area.html", context)

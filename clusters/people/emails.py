@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clusters import leaving, members
-from clusters.models import Post, Succession
+from clusters.models import LocalAuthority, Post, Succession
 from clusters.permissions.people import people_with
 from clusters.permissions.roles import BUDGET_HOLDERS
 from clusters.permissions.table import OVERSEERS, WHO_MAY, Job, Permission
@@ -33,10 +33,19 @@ def invitation(post, *, token, by, is_reminder=False):
         has_left=has_left,
         post=post,
         continues=_continued_by(post),
+        part=_part_that_waits_for(post),
         role=members.job_title_of(by),
         portal_name=settings.PORTAL_NAME,
         link=reverse("clusters:open_invitation", kwargs={"token": token}) if token else post.answer_url,
     )
+
+
+def _part_that_waits_for(post):
+    """What the council of `post` is to take over, if it's only in the portal because of that plan."""
+    if post.job != Job.OFFICER:
+        return None
+    planned = LocalAuthority.objects.only_planned()
+    return post.authority.parts.to_come().filter(authority__in=planned, agreed_at=None).for_guard().first()
 
 
 def _continued_by(post):

@@ -80,7 +80,9 @@ def give(plan, authority, *, schools=(), takes_rest=False, officer=None, name=""
     part = plan.parts.filter(authority=authority).first() or ReorganisationPart(
         reorganisation=plan, authority=authority, is_new=is_new
     )
+    is_same = part.pk and part.takes_rest == takes_rest and set(part.schools.all()) == set(schools)
     if name and name != authority.name and part.can_be_corrected():
+        is_same = False
         _record(f"corrected the name of {authority} to {name}", plan, by=by)
         authority.name = name
         authority.save(update_fields=["name"])
@@ -97,8 +99,9 @@ def give(plan, authority, *, schools=(), takes_rest=False, officer=None, name=""
         _withdraw_invitations([authority], by=by)
         officer_name, email = officer
         people.offer(authority, job=Job.OFFICER, name=officer_name, email=email, by=by)
-    _record(f"planned what {authority} takes over", plan, by=by)
-    _ask_again(plan, by=by)
+    if not is_same:
+        _record(f"planned what {authority} takes over", plan, by=by)
+        _ask_again(plan, by=by)
     return plan
 
 
@@ -125,10 +128,12 @@ def leave_out(part, *, by):
 def place_groups(plan, placed, *, by):
     """Decide where groups go whose schools part: {group: its part of the plan}."""
     plan = _locked(plan)
+    before = Division(plan).where_groups_go
     for part in plan.parts.all():
         part.groups.set([group for group, chosen in placed.items() if chosen.pk == part.pk])
     _record("decided where groups go whose schools part", plan, by=by)
-    _ask_again(plan, by=by)
+    if Division(plan).where_groups_go != before:
+        _ask_again(plan, by=by)
 
 
 @transaction.atomic
@@ -160,6 +165,17 @@ def agree(part, *, seen, by):
     part.save(update_fields=["agreed_at", "agreed_by"])
     _record(f"agreed to what {part.authority} takes over", plan, by=by, authority=part.authority)
     outbox.tell(f"{by} agreed for {part.authority}", to=members.officers_of(plan.authority), about=plan, by=by)
+
+
+@transaction.atomic
+def take_back(part, *, reason, by):
+    """Take back the authority's agreement, so that nothing moves, and tell the other side why. Raises ValidationError
+    once the plan is over."""
+    plan = _locked(part.reorganisation)
+    if not plan.parts.of_others().filter(pk=part.pk).exclude(agreed_at=None).update(agreed_at=None, agreed_by=None):
+        return  # a second press, or a change has asked them again
+    _record(f"took back the agreement of {part.authority}", plan, by=by, authority=part.authority)
+    emails.taken_back(part, reason=reason, by=by)
 
 
 @transaction.atomic

@@ -41,6 +41,11 @@ class Division:
         """Whether the authority keeps nothing."""
         return not self._rest.is_own
 
+    @property
+    def where_groups_go(self):
+        """{group: its part}."""
+        return {group: part for part in self.parts for group in part.its_groups}
+
     def _chosen(self, table, column):
         """{id of a school or group: the part that the plan names for it}."""
         rows = table.objects.filter(reorganisationpart__in=self.parts).values_list(column, "reorganisationpart")

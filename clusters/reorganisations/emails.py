@@ -1,6 +1,7 @@
 """Who is told about a reorganisation."""
 
 from clusters import members
+from clusters.permissions.table import ACCOUNTABLE
 from outbox import actions as outbox
 
 
@@ -10,10 +11,23 @@ def asked(part, *, by):
     outbox.send("clusters/reorganisations/emails/asked", to=to, about=part, by=by, part=part, plan=part.reorganisation)
 
 
-def done(part, *, officers):
-    """What came to the authority, for its officers."""
+def taken_back(part, *, reason, by):
+    """The officers who made the plan hear at once that it can't take effect as things stand."""
     plan = part.reorganisation
-    outbox.send("clusters/reorganisations/emails/done", to=officers, about=part, part=part, plan=plan)
+    to, said = members.officers_of(plan.authority), {"part": part, "plan": plan, "reason": reason}
+    outbox.take_back_ending(f" agreed for {part.authority}", about=plan)
+    outbox.send("clusters/reorganisations/emails/taken_back", to=to, about=plan, by=by, may_repeat=True, **said)
+
+
+def done(part, *, officers, to_invite):
+    """What came to the authority, for its officers, who can send the invitations `to_invite` again. The leaders of its
+    schools read it in their daily summary."""
+    said = {"part": part, "plan": part.reorganisation, "to_invite": to_invite}
+    outbox.send("clusters/reorganisations/emails/done", to=officers, about=part, **said)
+    moved = [school for school in [*part.open_schools, *part.its_partners] if not school.is_closed]
+    leaders = members.holders_of(ACCOUNTABLE, moved)
+    line = f"Its council is now {part.authority}, because councils were reorganised. It stays in its groups"
+    outbox.tell_each(line, [(person, school) for school in moved for person in leaders[school.pk]])
 
 
 def ended(division, *, officers):

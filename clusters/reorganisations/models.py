@@ -118,6 +118,11 @@ class ReorganisationPartQuerySet(ScopedQuerySet):
         """Those of plans that haven't taken effect."""
         return self.filter(reorganisation__in=Reorganisation.objects.open())
 
+    def announced(self):
+        """Those to come that their authority knows of, because it was asked or the plan added it. The soonest first."""
+        known = self.to_come().of_others().filter(Q(reorganisation__asked_at__isnull=False) | Q(is_new=True))
+        return known.for_guard().order_by("reorganisation__takes_effect_on", "pk")
+
     def to_agree(self):
         """Those whose authority was asked and hasn't agreed."""
         waiting = Reorganisation.objects.open().filter(asked_at__isnull=False)

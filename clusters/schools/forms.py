@@ -81,8 +81,9 @@ class FindForm(forms.Form):
 
 
 class AreaForm(forms.Form):
-    """Which authority's area a page shows: the one asked for, else the person's own, else the first of a few. Where the
-    portal serves more, people choose. `ended` is the one asked for, if it was reorganised."""
+    """Which authority's area a page shows: the one asked for, else the person's own, else the first of a few that no
+    reorganisation added. Where the portal serves more, people choose. `ended` is the one asked for, if it was
+    reorganised."""
 
     authority = forms.ChoiceField(label="Local authority")
 
@@ -90,7 +91,7 @@ class AreaForm(forms.Form):
         super().__init__()
         known = {row["code"]: row for row in LocalAuthority.objects.values().with_an_area()}
         own = [known[each.code] for each in LocalAuthority.objects.home_of(request.user) if each.code in known]
-        first = list(known.values())[:1] if len(known) <= A_FEW else []
+        first = sorted(known.values(), key=lambda row: row["is_from_plan"])[:1] if len(known) <= A_FEW else []
         asked = request.GET.get("authority", "")
         ended = LocalAuthority.objects.filter(ended_on__isnull=False)
         self.ended = ended.filter(code=asked[:3]).first() if asked.isalnum() and asked not in known else None

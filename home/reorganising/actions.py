@@ -1,9 +1,10 @@
 """An authority splits or merges: its schools and groups go to others, with all that the apps keep for them."""
 
 from django.db import transaction
+from django.db.models import Q
 
 from clusters import members
-from clusters.models import Reorganisation
+from clusters.models import Post, Reorganisation
 from clusters.permissions.people import people_with
 from clusters.permissions.table import Role
 from clusters.reorganisations import actions as reorganisations
@@ -28,7 +29,7 @@ def take_effect(plan):
     there_now = [part.authority for part in parts]
     terms.copy_terms(plan.authority, to=there_now)
     for part in parts:
-        terms.change_calendar(part.open_schools, old=plan.authority, new=part.authority)
+        terms.change_calendar(part.open_schools, groups=part.its_groups, old=plan.authority, new=part.authority)
     # A council that had groups before has its own form, which its schools know.
     new = [part.authority for part in parts if part.authority.groups.count() == len(part.its_groups)]
     questions.copy_questions(plan.authority, to=new)
@@ -37,9 +38,17 @@ def take_effect(plan):
         notices.follow_groups(plan.authority, otherwise=rest)
     for part in parts:
         there = set(members.officers_of(part.authority))
-        emails.done(part, officers=there)
+        emails.done(part, officers=there, to_invite=_to_invite_again(part, old=plan.authority))
         officers, advisers = officers - there, advisers - there
     emails.ended(division, officers=officers | advisers if division.ends else officers)
+
+
+def _to_invite_again(part, *, old):
+    """The offers of posts in `part` that have lapsed, because people of the `old` authority made them."""
+    there = Q(school__in=[*part.its_schools, *part.its_partners]) | Q(group__in=part.its_groups)
+    offers = Post.objects.not_expired().filter(there, offered_by__in=old.posts.values("user"), replaces=None)
+    offers = offers.select_related("user", "school", "group").prefetch_related("offered_by").order_by("pk")
+    return [post for post in offers if not post.place.is_closed and members.why_not_in_force(post)]
 
 
 @transaction.atomic

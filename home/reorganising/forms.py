@@ -13,7 +13,7 @@ from clusters.models import LocalAuthority, Post, School
 from clusters.people.forms import AddressField, NameField
 from clusters.permissions.table import Job
 from common.editing import SharedForm
-from common.forms import Choice, DateField
+from common.forms import Choice, DateField, ReasonField
 from common.tables import HAS_HIDDEN_ROWS, has_hidden_rows, tables_of
 from common.validators import refuse_links
 from common.wording import count, short_school_name
@@ -35,6 +35,14 @@ class DayForm(forms.Form):
         label="From which day?",
         called="the day",
         help_text="For example, 1 4 2027. Everything moves at midnight, as that day begins",
+    )
+
+
+class TakeBackForm(forms.Form):
+    reason = ReasonField(
+        label="What’s wrong with the plan?",
+        help_text="The other council’s governance officers get this by email",
+        missing="Enter what’s wrong with the plan",
     )
 
 

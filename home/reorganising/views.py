@@ -2,6 +2,7 @@
 
 from django.shortcuts import redirect
 
+from clusters import members
 from clusters.models import (
     GroupRequest,
     LocalAuthority,
@@ -13,7 +14,7 @@ from clusters.models import (
     Transfer,
 )
 from clusters.permissions.guard import requires
-from clusters.permissions.table import Permission
+from clusters.permissions.table import Job, Permission
 from clusters.reorganisations import actions
 from clusters.reorganisations.division import Division
 from clusters.transfers import actions as transfers
@@ -22,7 +23,7 @@ from common.pages import checksum, form_page
 from common.wording import count, listed
 from funding.models import Budget
 from home.reorganising.actions import agree_transfer, part_that_loses
-from home.reorganising.forms import CouncilForm, DayForm, GroupsForm, count_open
+from home.reorganising.forms import CouncilForm, DayForm, GroupsForm, TakeBackForm, count_open
 from partnerships.models import Notice
 
 
@@ -68,6 +69,9 @@ def reorganisation(request, plan):
         refusal = f"Waiting for {listed([str(part.authority) for part in waiting])} to agree."
     elif not refusal and plan.asked_at:
         refusal = f"Everyone has agreed. It takes effect at midnight, as {dates.day(plan.takes_effect_on)} begins."
+    officers = (
+        Post.objects.current().accepted().filter(authority__in=[part.authority for part in waiting], job=Job.OFFICER)
+    )
     return form_page(
         request,
         None,
@@ -76,6 +80,7 @@ def reorganisation(request, plan):
         about="home/reorganising/_plan.html",
         plan=plan,
         division=division,
+        with_officers=set(officers.values_list("authority", flat=True)),
         also=[] if plan.why_closed else _what_else_moves(division),
         happens=[] if refusal else ["The governance officers of each council are asked to check and agree"],
         refusal=refusal,
@@ -104,7 +109,11 @@ def _what_else_moves(division):
     open_ones += SchoolInvitation.objects.of_authority(authority).open().count()
     found = []
     if open_ones:
-        found.append(("Open requests and invitations", f"{open_ones}, each with its school or cluster"))
+        found.append(("Open requests and invitations to join groups", f"{open_ones}, each with its school or cluster"))
+    lapsing = (
+        "Those from your council stop working unless they’re accepted by then. The new council can send them again"
+    )
+    found.append(("Invitations to roles", lapsing))
     if years:
         named = listed([f"{year}/{(year + 1) % 100:02}" for year in years])
         found.append(("Term dates", f"Those of {named} still apply, unless the new council has its own"))
@@ -139,7 +148,7 @@ def move_reorganisation(request, plan):
 
 
 def _asks_again(plan):
-    return ["Every council is asked to agree again"] if plan.asked_at else []
+    return ["If anything changes, every council is asked to agree again"] if plan.asked_at else []
 
 
 @requires(Permission.AREA_RUN, on=Reorganisation)
@@ -254,20 +263,48 @@ def reorganisation_part(request, part):
     elif not refusal and plan.has_come:
         refusal = f"The day has passed. {plan.planned_by} can choose another one."
     seen = plan.asked_at.isoformat() if plan.asked_at else ""
+    happens = [
+        f"From {day} the governance officers of {authority} look after all this",
+        f"The schools take your term dates. Where you have none for a year, those of {plan.authority} are copied",
+        *([f"{plan.authority} ends. Invite any of its officers who are moving across"] if division.ends else []),
+        "Until then, you can take back your agreement",
+    ]
     return form_page(
         request,
         None,
         lambda _: actions.agree(part, seen=seen, by=request.user),
         shows=(seen, actions.HAS_CHANGED),
         title=f"What {authority} {'took' if plan.done_at else 'takes'} over from {plan.authority}",
-        about="home/reorganising/_part.html",
+        about="home/reorganising/_taking_over.html",
+        officers=[] if plan.why_closed or part.is_own else members.officers_of(plan.authority),
         part=next(each for each in division.parts if each.pk == part.pk),
         plan=plan,
-        happens=[f"From {day} the governance officers of {authority} look after all this"] if not refusal else [],
+        happens=[] if refusal else happens,
         refusal=refusal,
         button="Agree",
         done=f"You agreed for {authority}.",
         back="home",
+    )
+
+
+@requires(Permission.AREA_RUN, on=ReorganisationPart.objects.of_others().for_guard())
+def take_back_agreement(request, part):
+    """Say that the council no longer agrees to what it takes over."""
+    plan = part.reorganisation
+    return form_page(
+        request,
+        TakeBackForm(request.POST or None),
+        lambda form: actions.take_back(part, **form.cleaned_data, by=request.user),
+        title="Take back your agreement?",
+        happens=[f"Nothing moves on {dates.day(plan.takes_effect_on)}, to any council, unless you agree again"],
+        told=members.officers_of(plan.authority),
+        refusal=plan.why_closed
+        or ("" if part.agreed_at else f"{part.authority} hasn’t agreed to the plan as it is now."),
+        button="Take it back",
+        stops=True,
+        done=f"You’ve taken back the agreement. We’re telling {plan.authority}.",
+        back=part,
+        back_name="The plan",
     )
 
 

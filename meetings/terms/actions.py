@@ -51,7 +51,10 @@ def set_terms(authority, terms, *, seen=(), by):
             leaders = members.budget_holders(authority.schools.open())
             outbox.tell(line, to=leaders, about=authority, url=reverse("dates"), by=by)
         # Meetings may have been booked before their year had any terms.
-        _tell_of_meetings(authority, closed | (_holidays_ahead(authority) - holidays), opened, by=by)
+        closed |= _holidays_ahead(authority) - holidays
+        _tell_of_meetings(
+            authority, closed, opened, groups=authority.groups.all(), hosts=authority.schools.all(), by=by
+        )
         told = "; ".join([*map(str, new), *(f"no {term}" for term in gone)])
         history.record(f"changed the term dates: {told}", by=by, authority=authority)
 
@@ -85,10 +88,11 @@ def _holidays_ahead(authority):
     return set(holidays_of([authority.pk], today, today + TWO_YEARS)[authority.pk])
 
 
-def _tell_of_meetings(authority, closed, opened, *, by):
-    """Tell those who run meetings on the days that are now `closed`, and take that back for those `opened`."""
+def _tell_of_meetings(authority, closed, opened, *, groups, hosts, by=None):
+    """Tell those who run meetings of `groups` or at the schools `hosts` on the days that are now `closed`, and take
+    that back for those `opened`."""
     meetings, unknown = Meeting.objects.open().filter(starts_at__date__in=closed | opened), _unknown(closed, authority)
-    for meeting in {*meetings.filter(group__authority=authority), *meetings.filter(host_school__authority=authority)}:
+    for meeting in {*meetings.filter(group__in=groups), *meetings.filter(host_school__in=hosts)}:
         day = timezone.localdate(meeting.starts_at)
         for earlier in (IN_HOLIDAYS, MAYBE_IN_HOLIDAYS):
             outbox.take_back(earlier, about=meeting)
@@ -109,17 +113,19 @@ def copy_terms(authority, *, to):
     )
 
 
-def change_calendar(schools, *, old, new):
-    """For `schools` that have moved from the authority `old` to `new`: keep their recent holidays as closed days, so
-    that last month's shared staff aren't charged for them, and tell their leaders which days to come differ. The caller
-    opens the transaction."""
+def change_calendar(schools, *, groups=(), old, new):
+    """For `schools` and `groups` that have moved from the authority `old` to `new`: keep the schools' recent holidays
+    as closed days, so that last month's shared staff aren't charged for them, tell their leaders which days to come
+    differ, and tell organisers of meetings that are now in the holidays. The caller opens the transaction."""
     today = timezone.localdate()
     holidays = holidays_of([old.pk, new.pk], today - NOT_CHARGED_YET, today)
     past = {day: why for day, why in holidays[old.pk].items() if day < today and day not in holidays[new.pk]}
     days = [ClosedDay(school=school, day=day, reason=why) for school in schools for day, why in past.items()]
     ClosedDay.objects.bulk_create(days, ignore_conflicts=True)
-    if line := _line_about(changed_days(new.terms.all(), old.terms.all(), back=timedelta()), new):
+    closed, opened = changed_days(new.terms.all(), old.terms.all(), back=timedelta())
+    if line := _line_about((closed, opened), new):
         outbox.tell(line, to=members.budget_holders(schools), about=new, url=reverse("dates"))
+        _tell_of_meetings(new, closed, opened, groups=groups, hosts=schools)
 
 
 def changes(authority, terms):

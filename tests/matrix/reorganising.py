@@ -18,6 +18,7 @@ place_groups            in   -   -    -   -   -   -    -    -   -     -    -    
 reorganisation          in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
 reorganisation_part     in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
 reorganise              in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
+take_back_agreement     in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
 withdraw_reorganisation in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
 clusters:reorganised    yes  yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 """
@@ -34,5 +35,5 @@ def stage(cast):
         "code": cast.ashworth.code,
         **dict.fromkeys(PAGES, ours.pk),
         "change_council": ours.parts.get(authority=nearby).pk,
-        "reorganisation_part": theirs.parts.get(authority=cast.ashworth).pk,
+        **dict.fromkeys(["reorganisation_part", "take_back_agreement"], theirs.parts.get(authority=cast.ashworth).pk),
     }

@@ -144,7 +144,7 @@ def test_the_pages_take_few_queries(cast, sign_in, rows):
         factories.post(organising.user, factories.school(), Job.DEPUTY)
     pages = [AREA, f"{AREA}without-a-head/", f"{AREA}without-a-cluster/"]
 
-    assert [queries(sign_in(cast.officer), page) for page in pages] == [11, 6, 5]
+    assert [queries(sign_in(cast.officer), page) for page in pages] == [12, 6, 5]
 
 
 def test_an_address_that_takes_no_email_shows_next_to_its_school(cast, sign_in):

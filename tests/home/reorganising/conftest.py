@@ -7,10 +7,11 @@ import pytest
 from django.utils import timezone
 
 from accounts.models import User
-from clusters.models import Group, LocalAuthority, Membership, Post, School
+from clusters.models import Group, LocalAuthority, Membership, Post, Reorganisation, School
 from clusters.people.actions import accept
 from clusters.permissions.table import Job
 from clusters.reorganisations import actions
+from config.tasks import reorganise
 from tests import factories
 
 SCHOOLS, IN_A_CLUSTER = 400, 10
@@ -90,6 +91,20 @@ def split(county, day, *, agreed=True):
     plan = actions.ask(plan, by=county.officer)
     for part in plan.parts.filter(is_own=False) if agreed else ():
         agree_for(part)
+    return plan
+
+
+def midnight(**which):
+    """The day of every open plan comes, or only of those `which`."""
+    Reorganisation.objects.open().filter(**which).update(takes_effect_on=timezone.localdate())
+    reorganise()
+
+
+def agreed(own, by, other, agrees, **takes):
+    plan = actions.plan(own, takes_effect_on=timezone.localdate() + timedelta(days=30), by=by)
+    plan = actions.ask(actions.give(plan, other, **takes, by=by), by=by)
+    if agrees:
+        actions.agree(plan.parts.get(is_own=False), seen=plan.asked_at.isoformat(), by=agrees)
     return plan
 
 

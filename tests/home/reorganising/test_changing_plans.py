@@ -12,27 +12,13 @@ from clusters.people.actions import decline
 from clusters.reorganisations import actions
 from clusters.reorganisations.followers import codes_now
 from clusters.transfers import actions as transfers
-from config.tasks import reorganise
 from funding.models import Question
 from home.reorganising.actions import take_effect
 from outbox.models import Email, News
 from tests import factories
 from tests.funding.conftest import give_money
-from tests.home.reorganising.conftest import join, split
+from tests.home.reorganising.conftest import agreed, join, midnight, split
 from tests.pages import press, submit, text, words
-
-
-def midnight(**which):
-    Reorganisation.objects.open().filter(**which).update(takes_effect_on=timezone.localdate())
-    reorganise()
-
-
-def agreed(own, by, other, agrees, **takes):
-    plan = actions.plan(own, takes_effect_on=timezone.localdate() + timedelta(days=30), by=by)
-    plan = actions.ask(actions.give(plan, other, **takes, by=by), by=by)
-    if agrees:
-        actions.agree(plan.parts.get(is_own=False), seen=plan.asked_at.isoformat(), by=agrees)
-    return plan
 
 
 def test_a_plan_is_for_a_day_to_come_and_asks_another_council(cast, tomorrow, time_machine):
