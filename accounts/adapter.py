@@ -39,6 +39,16 @@ def log_refusal(email, why):
     logger.warning("A sign-in was refused %s: %s", why, f"person {person}" if person else "an unknown address")
 
 
+def _second_steps_in(methods, user):
+    """Those of allauth's `methods` that use two-step verification, in our words. The usual one of `user` is first."""
+    found = {method["id"]: method for method in methods}
+    code, key = "mfa_reauthenticate", "mfa_reauthenticate:webauthn"
+    words = {code: "Use your authenticator app or a recovery code", key: "Use a passkey or security key"}
+    if key in found and "totp" not in user.second_steps():
+        words = {key: words[key], code: "Use a recovery code"}
+    return [found[name] | {"description": said} for name, said in words.items() if name in found]
+
+
 class AccountAdapter(DefaultAccountAdapter):
     """Signing in, and the emails about it."""
 
@@ -130,11 +140,10 @@ class AccountAdapter(DefaultAccountAdapter):
     def get_reauthentication_methods(self, user):
         """How `user` may prove who they are: whoever has two-step verification uses it, for a password may be stolen.
 
-        Each page asks twice, so the answer is kept for the request: it takes three queries."""
+        Each page asks twice, so the answer is kept for the request: it takes up to four queries."""
         if not hasattr(self.request, "reauthentication_methods"):
             methods = super().get_reauthentication_methods(user)
-            factors = [method for method in methods if method["id"].startswith("mfa_")]
-            self.request.reauthentication_methods = factors or methods
+            self.request.reauthentication_methods = _second_steps_in(methods, user) or methods
         return self.request.reauthentication_methods
 
     def send_mail(self, template_prefix, email, context):

@@ -1,5 +1,7 @@
 """What people say about themselves: on joining, and later on their account page."""
 
+import time
+
 from allauth.account.adapter import get_adapter
 from allauth.account.forms import ConfirmEmailVerificationCodeForm, RequestLoginCodeForm, ResetPasswordForm
 from allauth.mfa.totp.forms import ActivateTOTPForm
@@ -14,6 +16,8 @@ from accounts.organisations import addresses_at
 from common.forms import OWN_NAME
 from common.validators import refuse_invisible, refuse_links
 
+KEY_KEPT_UNTIL = "app_key_kept_until"
+TIME_TO_SET_UP = 15 * 60
 WRONG_FIRST_CODE = (
     "The code is wrong. Check that your app has the key on this page and that your phone’s clock is right, then enter "
     "the code that it shows now"
@@ -79,6 +83,17 @@ class NameForm(forms.ModelForm):
 
 class ActivateAppForm(ActivateTOTPForm):
     """The first code of an authenticator app that is being set up: there are no recovery codes to fall back on."""
+
+    def __init__(self, data=None, **kwargs):
+        """A phone may reload the page while its owner is in the app, so the key stays the same for a while. allauth
+        makes a new one for every form without data."""
+        session = get_adapter().request.session
+        if data is None and time.time() > session.get(KEY_KEPT_UNTIL, 0):
+            session[KEY_KEPT_UNTIL] = time.time() + TIME_TO_SET_UP
+            super().__init__(**kwargs)
+        else:
+            super().__init__(data=data or {}, **kwargs)
+            self.is_bound = data is not None
 
     def clean_code(self):
         """The code, refused with what to do while the app is set up."""

@@ -92,6 +92,10 @@ class User(AbstractBaseUser, PermissionsMixin):
     def get_full_name(self):
         return self.name
 
+    def second_steps(self):
+        """The type of each app and key that the person has for two-step verification, such as ["totp", "webauthn"]."""
+        return list(self.authenticator_set.exclude(type="recovery_codes").values_list("type", flat=True))
+
     @property
     def has_joined(self):
         return self.joined_at is not None

@@ -51,9 +51,11 @@ def count_recovery_codes(sender, *, request, authenticator, **kwargs):
     """Say how many are left. After the last, only the next few minutes allow a change without a second factor."""
     if authenticator.type == Authenticator.Type.RECOVERY_CODES:
         left = len(Authenticator.objects.get(pk=authenticator.pk).wrap().get_unused_codes())  # the one given is stale
-        used = f"You used a recovery code, and have {left} left." if left else "You used your last recovery code."
-        then = "If you’ve lost your phone, set up two-step verification again now, under “Your account”."
-        messages.warning(request, f"{used} {then}")
+        if left:
+            said = f"You used a recovery code, and have {left} left. If you’ve lost your phone, set up the new one now"
+        else:
+            said = "You used your last recovery code. Create new ones now"
+        messages.warning(request, f"{said}: go to “Your account”, then “Two-step verification”.")
 
 
 @receiver(password_reset)

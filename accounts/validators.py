@@ -26,4 +26,8 @@ class StolenPasswordValidator(CommonPasswordValidator):
         about = re.findall(r"\w+", " ".join(names))
         is_stolen = len(password) >= SHORTEST_IN_LIST and is_bad_password(password)
         if is_stolen or zxcvbn(password[:LOOKED_AT], user_inputs=about)["score"] < STRONG:
-            raise ValidationError("This password is easy to guess. Try three random words")
+            raise ValidationError(self.get_error_message())
+
+    def get_error_message(self):
+        """Also for Django's own list of common passwords."""
+        return "This password is easy to guess. Try three random words"

@@ -2,10 +2,13 @@
 
 import logging
 
+from allauth.account.adapter import get_adapter as get_account_adapter
 from allauth.account.decorators import reauthentication_required
 from allauth.account.views import EmailView, confirm_login_code, logout
 from allauth.mfa.adapter import get_adapter
 from allauth.mfa.base.views import authenticate
+from allauth.mfa.recovery_codes.views import download_recovery_codes
+from allauth.mfa.totp.views import activate_totp
 from allauth.socialaccount.providers.openid_connect import views as openid_connect
 from django.conf import settings as portal
 from django.contrib import messages
@@ -44,6 +47,20 @@ def _say_if_too_late(request, response):
         if wanted := request.POST.get("next", "")[:LONGEST_LINK]:
             return redirect(f"{response['Location']}?{urlencode({'next': wanted})}")
     return response
+
+
+@signed_in
+def set_up_app(request):
+    """Set up an authenticator app with allauth. Once that's done, Back or a second press would offer to turn it off."""
+    return redirect("mfa_index") if "totp" in request.user.second_steps() else activate_totp(request)
+
+
+@signed_in
+def download_codes(request):
+    """Download the recovery codes with allauth. "Is it you?" leads back to their page, as a download shows no page."""
+    if get_account_adapter().is_reauthentication_required(app="allauth.mfa"):
+        return redirect("mfa_view_recovery_codes")
+    return download_recovery_codes(request)
 
 
 @public

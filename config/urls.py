@@ -6,8 +6,10 @@ from django.urls import include, path, re_path
 
 from accounts.views import (
     back_from_organisation,
+    download_codes,
     email,
     second_step,
+    set_up_app,
     sign_in_at_organisation,
     sign_in_code,
     sign_out,
@@ -31,6 +33,8 @@ urlpatterns = [
     path("account/email/", email, name="account_email"),
     path("account/login/code/confirm/", sign_in_code, name="account_confirm_login_code"),
     path("account/2fa/authenticate/", second_step, name="mfa_authenticate"),
+    path("account/2fa/totp/activate/", set_up_app, name="mfa_activate_totp"),
+    path("account/2fa/recovery-codes/download/", download_codes, name="mfa_download_recovery_codes"),
     path("account/logout/", sign_out, name="account_logout"),
     path("account/oidc/<provider_id>/login/", sign_in_at_organisation, name="openid_connect_login"),
     path("account/oidc/<provider_id>/login/callback/", back_from_organisation, name="openid_connect_callback"),

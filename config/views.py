@@ -1,6 +1,7 @@
 """What machines and browsers ask for: health checks, robots.txt, and the page for a form from elsewhere."""
 
 from django.conf import settings
+from django.contrib import messages
 from django.contrib.sitemaps import GenericSitemap
 from django.contrib.sitemaps.views import sitemap as contrib_sitemap
 from django.http import HttpResponse, JsonResponse
@@ -18,6 +19,8 @@ from common.typed import is_from_another_site, what_was_typed
 from config import health, notices
 from partnerships.models import Story
 from training.models import Event
+
+CODE_PAGES = {"mfa_authenticate", "account_confirm_login_code"}
 
 SITEMAPS = {
     "groups": GenericSitemap({"queryset": Group.objects.active().order_by("pk")}),
@@ -40,6 +43,9 @@ def csrf_failure(request, reason=""):
         # The session has already ended. If it only timed out, other tabs' forms are still valid: refuse them too.
         if not is_from_another_site(request):
             rotate_token(request)
+        return redirect("home")
+    if request.user.is_authenticated and request.resolver_match.url_name in CODE_PAGES:
+        messages.info(request, f"You’re already signed in as {request.user}.")  # in another tab
         return redirect("home")
     typed, typed_by = what_was_typed(request), request.POST.get("typed_by")
     if typed_by in (VISITOR, str(request.user.pk)):

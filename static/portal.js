@@ -267,6 +267,13 @@ document.addEventListener("allauth.error", () => {
   error.scrollIntoView({ block: "center" });
 });
 
+// Enter in the box for a key's name would send the form without asking for the key.
+const addKey = document.getElementById("mfa_webauthn_add");
+addKey?.form.addEventListener("submit", (event) => {
+  event.preventDefault();
+  addKey.click();
+});
+
 for (const button of document.querySelectorAll("[data-copy]")) {
   button.hidden = !navigator.clipboard;
   button.addEventListener("click", async () => {

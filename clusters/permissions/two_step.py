@@ -121,7 +121,8 @@ def _ask(request):
         request.session.pop(WANTED, None)
         return None
     messages.warning(request, USE)
-    return redirect(f"{reverse('mfa_reauthenticate')}?{urlencode({'next': wanted})}")
+    page = "mfa_reauthenticate" if "totp" in request.user.second_steps() else "mfa_reauthenticate_webauthn"
+    return redirect(reverse(page, query={"next": wanted}))
 
 
 def _has_used_own(request):

@@ -18,3 +18,8 @@ def test_stolen_passwords_and_their_like_are_refused(password, settings):
 
 def test_three_words_are_taken():
     validate_password("tumble orchid fridge", User(name="Ruth Ashworth", email="ruth@mossbank.example"))
+
+
+def test_a_common_password_gets_advice_too():
+    with pytest.raises(ValidationError, match="Try three random words"):
+        validate_password("password1234")

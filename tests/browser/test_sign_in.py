@@ -97,7 +97,7 @@ def test_a_passkey_is_added_and_signs_in_without_a_password(page, head):
 
     page.goto("/account/2fa/webauthn/add/")
     page.get_by_label("Name").fill("My phone")
-    press(page, "Add the key")
+    page.keyboard.press("Enter")
     expect(page.get_by_role("heading", name="Your recovery codes")).to_be_visible()
     sign_out(page)
     page.goto("/account/login/?next=/account/settings/")

@@ -19,6 +19,8 @@ accessibility                     yes  yes yes  yes yes yes yes  yes  yes yes   
 account_confirm_login_code        in   yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 mfa_authenticate                  in   yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 account_email                     in   no  no   no  no  no  no   no   no  no    no   no   no    no   no    no  no
+mfa_activate_totp                 in   no  no   no  no  no  no   no   no  no    no   no   no    no   no    no  no
+mfa_download_recovery_codes       in   yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 account_logout                    yes  yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 clusters:open_invitation          yes  yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 clusters:join                     -    -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   -
