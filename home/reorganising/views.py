@@ -257,7 +257,7 @@ def reorganisation_part(request, part):
     day, authority = dates.day(plan.takes_effect_on), part.authority
     refusal = plan.why_closed
     if not refusal and part.agreed_at:
-        refusal = f"{part.agreed_by} agreed on {dates.day(part.agreed_at)}. It takes effect on {day} if all agree."
+        refusal = f"It takes effect on {day} if all agree."
     elif not refusal and not plan.asked_at:
         refusal = f"{plan.planned_by} is still planning this. You’ll be asked to agree once it’s ready."
     elif not refusal and plan.has_come:
@@ -267,7 +267,7 @@ def reorganisation_part(request, part):
         f"From {day} the governance officers of {authority} look after all this",
         f"The schools take your term dates. Where you have none for a year, those of {plan.authority} are copied",
         *([f"{plan.authority} ends. Invite any of its officers who are moving across"] if division.ends else []),
-        "Until then, you can take back your agreement",
+        "Until that day, you can take back your agreement",
     ]
     return form_page(
         request,
@@ -275,6 +275,7 @@ def reorganisation_part(request, part):
         lambda _: actions.agree(part, seen=seen, by=request.user),
         shows=(seen, actions.HAS_CHANGED),
         title=f"What {authority} {'took' if plan.done_at else 'takes'} over from {plan.authority}",
+        lead=f"{part.agreed_by} agreed on {dates.day(part.agreed_at)}." if part.agreed_at else "",
         about="home/reorganising/_taking_over.html",
         officers=[] if plan.why_closed or part.is_own else members.officers_of(plan.authority),
         part=next(each for each in division.parts if each.pk == part.pk),
