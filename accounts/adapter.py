@@ -157,7 +157,7 @@ class TwoStepAdapter(DefaultMFAAdapter):
     """What browsers and authenticator apps show."""
 
     error_messages = DefaultMFAAdapter.error_messages | {
-        "incorrect_code": "The code is wrong. Wait for the next one in your app, or use a recovery code",
+        "incorrect_code": "The code is wrong. Each code works only once, so check it or try another",
         "incorrect_key": "This key doesn’t work here. It may have been removed from your account. Try another way",
     }
 

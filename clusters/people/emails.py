@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clusters import leaving, members
-from clusters.models import LocalAuthority, Post, Succession
+from clusters.models import Post, Succession
 from clusters.permissions.people import people_with
 from clusters.permissions.roles import BUDGET_HOLDERS
 from clusters.permissions.table import OVERSEERS, WHO_MAY, Job, Permission
@@ -41,11 +41,8 @@ def invitation(post, *, token, by, is_reminder=False):
 
 
 def _part_that_waits_for(post):
-    """What the council of `post` is to take over, if it's only in the portal because of that plan."""
-    if post.job != Job.OFFICER:
-        return None
-    planned = LocalAuthority.objects.only_planned()
-    return post.authority.parts.to_come().filter(authority__in=planned, agreed_at=None).for_guard().first()
+    """What the council of an officer's `post` is to take over, and hasn't agreed to."""
+    return post.authority.parts.announced().filter(agreed_at=None).first() if post.job == Job.OFFICER else None
 
 
 def _continued_by(post):

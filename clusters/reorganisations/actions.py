@@ -33,6 +33,7 @@ from outbox import actions as outbox
 AT_MOST = timedelta(days=3 * 365)
 """Reorganisations are decided two years ahead."""
 HAS_CHANGED = "The plan has changed since you opened this page. Check it again, then agree."
+TOO_LATE = "The day of the plan has come, so it’s too late to take the agreement back."
 
 
 @transaction.atomic
@@ -80,7 +81,7 @@ def give(plan, authority, *, schools=(), takes_rest=False, officer=None, name=""
     part = plan.parts.filter(authority=authority).first() or ReorganisationPart(
         reorganisation=plan, authority=authority, is_new=is_new
     )
-    is_same = part.pk and part.takes_rest == takes_rest and set(part.schools.all()) == set(schools)
+    is_same = part.pk and not officer and part.takes_rest == takes_rest and set(part.schools.all()) == set(schools)
     if name and name != authority.name and part.can_be_corrected():
         is_same = False
         _record(f"corrected the name of {authority} to {name}", plan, by=by)
@@ -164,16 +165,20 @@ def agree(part, *, seen, by):
     part.agreed_at, part.agreed_by = timezone.now(), by
     part.save(update_fields=["agreed_at", "agreed_by"])
     _record(f"agreed to what {part.authority} takes over", plan, by=by, authority=part.authority)
-    outbox.tell(f"{by} agreed for {part.authority}", to=members.officers_of(plan.authority), about=plan, by=by)
+    emails.agreed(part, by=by)
 
 
 @transaction.atomic
 def take_back(part, *, reason, by):
-    """Take back the authority's agreement, so that nothing moves, and tell the other side why. Raises ValidationError
-    once the plan is over."""
+    """Take back the authority's agreement, so that nothing moves, and say why. Raises ValidationError once the
+    plan is over or its day has come."""
     plan = _locked(part.reorganisation)
+    if plan.has_come:
+        raise ValidationError(TOO_LATE)
     if not plan.parts.of_others().filter(pk=part.pk).exclude(agreed_at=None).update(agreed_at=None, agreed_by=None):
         return  # a second press, or a change has asked them again
+    plan.asked_at = timezone.now()  # or a colleague could agree on a page that they had opened before
+    plan.save(update_fields=["asked_at"])
     _record(f"took back the agreement of {part.authority}", plan, by=by, authority=part.authority)
     emails.taken_back(part, reason=reason, by=by)
 

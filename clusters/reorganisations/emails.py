@@ -11,12 +11,26 @@ def asked(part, *, by):
     outbox.send("clusters/reorganisations/emails/asked", to=to, about=part, by=by, part=part, plan=part.reorganisation)
 
 
-def taken_back(part, *, reason, by):
-    """The officers who made the plan hear at once that it can't take effect as things stand."""
+def agreed(part, *, by):
+    """The officers who made the plan read it in their daily summary, or in an email if its day is near."""
     plan = part.reorganisation
-    to, said = members.officers_of(plan.authority), {"part": part, "plan": plan, "reason": reason}
+    line, to = f"{by} agreed for {part.authority}", members.officers_of(plan.authority)
+    outbox.tell(line, to=to, about=plan, must_act=True, day=plan.takes_effect_on, by=by)
+
+
+def taken_back(part, *, reason, by):
+    """The officers of both councils hear at once why the plan can't take effect as things stand. Those of the other
+    councils in it only learn that it waits."""
+    plan, template = part.reorganisation, "clusters/reorganisations/emails/taken_back"
     outbox.take_back_ending(f" agreed for {part.authority}", about=plan)
-    outbox.send("clusters/reorganisations/emails/taken_back", to=to, about=plan, by=by, may_repeat=True, **said)
+    said = {"part": part, "plan": plan, "reason": reason}
+    for about in plan, part:
+        to = members.officers_of(about.authority)
+        outbox.send(template, to=to, about=about, by=by, may_repeat=True, url=about.get_absolute_url(), **said)
+    line = f"{part.authority} has taken back its agreement. Nothing moves unless it agrees again"
+    for other in plan.parts.of_others().for_guard().exclude(pk=part.pk):
+        to = members.officers_of(other.authority)
+        outbox.tell(line, to=to, about=other, must_act=True, day=plan.takes_effect_on, by=by)
 
 
 def done(part, *, officers, to_invite):

@@ -46,7 +46,7 @@ def take_effect(plan):
 def _to_invite_again(part, *, old):
     """The offers of posts in `part` that have lapsed, because people of the `old` authority made them."""
     there = Q(school__in=[*part.its_schools, *part.its_partners]) | Q(group__in=part.its_groups)
-    offers = Post.objects.not_expired().filter(there, offered_by__in=old.posts.values("user"), replaces=None)
+    offers = Post.objects.not_expired().filter(there, offered_by__in=old.posts.values("user"))
     offers = offers.select_related("user", "school", "group").prefetch_related("offered_by").order_by("pk")
     return [post for post in offers if not post.place.is_closed and members.why_not_in_force(post)]
 

@@ -41,7 +41,7 @@ class DayForm(forms.Form):
 class TakeBackForm(forms.Form):
     reason = ReasonField(
         label="What’s wrong with the plan?",
-        help_text="The other council’s governance officers get this by email",
+        help_text="The governance officers of both councils get this by email",
         missing="Enter what’s wrong with the plan",
     )
 

@@ -292,15 +292,22 @@ def reorganisation_part(request, part):
 def take_back_agreement(request, part):
     """Say that the council no longer agrees to what it takes over."""
     plan = part.reorganisation
+    refusal = plan.why_closed
+    if not refusal and plan.has_come:
+        refusal = actions.TOO_LATE
+    elif not refusal and not part.agreed_at:
+        refusal = f"{part.authority} hasn’t agreed to the plan as it is now."
     return form_page(
         request,
         TakeBackForm(request.POST or None),
         lambda form: actions.take_back(part, **form.cleaned_data, by=request.user),
         title="Take back your agreement?",
-        happens=[f"Nothing moves on {dates.day(plan.takes_effect_on)}, to any council, unless you agree again"],
-        told=members.officers_of(plan.authority),
-        refusal=plan.why_closed
-        or ("" if part.agreed_at else f"{part.authority} hasn’t agreed to the plan as it is now."),
+        happens=[
+            f"Nothing moves on {dates.day(plan.takes_effect_on)} unless you agree again",
+            "Any other councils in the plan are told that it waits for you, but not why",
+        ],
+        told=list(dict.fromkeys([*members.officers_of(plan.authority), *members.officers_of(part.authority)])),
+        refusal=refusal,
         button="Take it back",
         stops=True,
         done=f"You’ve taken back the agreement. We’re telling {plan.authority}.",

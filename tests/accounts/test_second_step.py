@@ -46,7 +46,7 @@ def test_the_key_of_an_app_survives_a_reload(browser, head):
     assert head.second_steps() == ["totp"]
 
 
-def test_a_key_that_was_shown_long_ago_is_not_used(browser, head, time_machine):
+def test_a_key_that_was_shown_long_ago_is_not_shown_again(browser, head, time_machine):
     first = browser.get(SET_UP).context["form"].secret
     wait(time_machine, 16)
     browser.post(reverse("account_reauthenticate"), {"password": PASSWORD})

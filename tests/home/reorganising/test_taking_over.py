@@ -5,8 +5,9 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
+from django.utils import timezone
 
-from clusters.models import LocalAuthority, School
+from clusters.models import LocalAuthority, Reorganisation, School
 from clusters.people.actions import offer
 from clusters.permissions.table import Job
 from clusters.reorganisations import actions
@@ -91,7 +92,59 @@ def test_two_officers_take_an_agreement_back_once(cast, part):
 
     at_once(*(lambda by=by: actions.take_back(part, reason="Too soon", by=by) for by in officers))
 
-    assert Email.objects.filter(template__endswith="taken_back").count() == 1
+    assert Email.objects.filter(template__endswith="taken_back", recipient=cast.officer).count() == 1
+
+
+def test_a_colleague_hears_of_it_and_cannot_agree_on_an_earlier_page(cast, sign_in, emails_to):
+    plan = agreed(cast.ashworth, cast.officer, cast.elsewhere, None, schools=[cast.moss_bank])
+    part, colleague = plan.parts.get(is_own=False), factories.post(factories.person(), cast.elsewhere).user
+    client = sign_in(colleague)
+    opened = client.get(part.get_absolute_url())
+    actions.agree(part, seen=plan.asked_at.isoformat(), by=cast.outsider)
+    actions.take_back(part, reason="Cabinet said no", by=cast.outsider)
+
+    assert "Check it again, then agree" in text(press(client, opened))
+    assert "Cabinet said no" in emails_to(colleague)[-1].text
+
+
+def test_a_third_council_keeps_its_agreement_and_is_not_told_the_reason(county, tomorrow, emails_to):
+    east, west = split(county, tomorrow).parts.order_by("pk")
+
+    actions.take_back(east, reason="Cabinet said no", by=east.agreed_by)
+
+    said = emails_to(west.agreed_by)[-1].text
+    assert "East Wood has taken back its agreement" in said
+    assert "Cabinet" not in said
+    assert west.reorganisation.parts.get(agreed_at=None) == east
+
+
+def test_a_plan_whose_day_has_passed_is_no_longer_announced(cast, part, sign_in):
+    Reorganisation.objects.update(takes_effect_on=timezone.localdate())
+    client = sign_in(cast.outsider)
+
+    assert "plans to hand over" not in words(client.get(cast.elsewhere.get_absolute_url()))
+    assert "too late" in words(client.get(reverse("take_back_agreement", args=[part.pk])))
+    with pytest.raises(ValidationError, match="too late"):
+        actions.take_back(part, reason="Too soon", by=cast.outsider)
+
+
+def test_an_invitation_does_not_give_away_a_draft(cast, tomorrow):
+    plan = actions.plan(cast.ashworth, takes_effect_on=tomorrow, by=cast.officer)
+    actions.give(plan, cast.elsewhere, schools=[cast.moss_bank], by=cast.officer)
+
+    offer(cast.elsewhere, job=Job.OFFICER, name="New officer", email="new@elsewhere.example", by=cast.outsider)
+
+    assert "plans to hand over" not in Email.objects.get(address="new@elsewhere.example").body
+
+
+def test_a_council_that_gets_another_first_officer_must_agree_again(county, tomorrow):
+    east = split(county, tomorrow).parts.get(authority__name="East Wood")
+    east.authority.posts.update(ends_on=timezone.localdate())
+    same = {"schools": list(east.schools.all()), "by": county.officer}
+
+    actions.give(east.reorganisation, east.authority, officer=("Another", "another@991.example"), **same)
+
+    assert east.reorganisation.parts.get(pk=east.pk).agreed_at is None
 
 
 def test_saving_the_same_schools_keeps_the_agreement(cast, plan, sign_in):
