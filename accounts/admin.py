@@ -1,5 +1,7 @@
 """People and invitations, for support staff. No password is shown or set here."""
 
+import re
+
 from allauth.account.adapter import get_adapter
 from django import forms
 from django.contrib import admin, messages
@@ -11,6 +13,7 @@ from accounts import actions
 from accounts.models import ERASED, Invitation, User
 from common.admin import ReadOnlyAdmin, SupportAdmin
 from common.editing import SharedForm
+from outbox.models import Unsubscribed
 
 
 class UserForm(SharedForm, forms.ModelForm):
@@ -32,19 +35,42 @@ class UserForm(SharedForm, forms.ModelForm):
 class UserAdmin(SupportAdmin):
     """A person: support corrects name and address, and closes and reopens accounts."""
 
-    list_display = ["email", "name", "joined_at", "is_active", "is_staff"]
+    list_display = ["email", "name", "id", "joined_at", "is_active", "is_staff"]
     list_filter = ["is_active", "is_staff"]
     search_fields = ["email", "name"]
+    search_help_text = "Part of a name or an address, or the number of a person in the log"
     form = UserForm
-    fields = ["email", "name", "joined_at", "last_login", "is_active", "is_staff", "is_superuser", "groups", "opened"]
+    fields = [
+        "email",
+        "name",
+        "joined_at",
+        "last_login",
+        "is_active",
+        "gets_summary",
+        "is_staff",
+        "is_superuser",
+        "groups",
+        "opened",
+    ]
     filter_horizontal = ["groups"]
-    readonly_fields = ["joined_at", "last_login", "is_active"]
+    readonly_fields = ["joined_at", "last_login", "is_active", "gets_summary"]
     actions = ["close_accounts", "reopen_accounts", "sign_out_everywhere", "turn_off_two_step"]
 
     def get_queryset(self, request):
         """Only a superuser sees support staff: whoever changes their address can take over their rights."""
         people = super().get_queryset(request)
         return people if request.user.is_superuser else people.not_support_staff()
+
+    def get_search_results(self, request, queryset, search_term):
+        """A number alone means that person, not everyone who has it in their address."""
+        if re.fullmatch(r"[0-9]{1,18}", search_term.strip()):
+            return queryset.filter(pk=search_term), False
+        return super().get_search_results(request, queryset, search_term)
+
+    @admin.display(boolean=True, description="Gets the daily summary")
+    def gets_summary(self, user):
+        """People can stop it themselves."""
+        return not Unsubscribed.objects.filter(user=user).exists()
 
     def has_add_permission(self, request):
         """People come by invitation."""

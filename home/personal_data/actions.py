@@ -43,6 +43,7 @@ def erase(user):
     if _offers_to(user) - before:
         raise ValidationError(f"{user} has just been invited back, so nothing was erased.")
     names_in_history = _names_in_history(user)
+    to_addresses = list(_emails_to_addresses(user).values_list("pk", flat=True))
     user.posts.not_ended().delete()
     # What someone did for groups ends with their job at the school, which says more.
     last = user.posts.exclude(accepted_at=None).order_by("ends_on", F("school").asc(nulls_first=True)).last()
@@ -57,7 +58,7 @@ def erase(user):
     Email.objects.filter(Q(sender=user) | Q(reply_to__in=earlier)).update(reply_to="")
     guarded = _tables_with_triggers()
     _set_triggers("DISABLE", guarded)
-    number = _delete_what_is_theirs(user)
+    number = _delete_what_is_theirs(user) + Email.objects.filter(pk__in=to_addresses).delete()[0]
     for lines, name in names_in_history:
         number += _replace_in(lines, HistoryLine._meta.get_field("text"), name, new_name)
     number += HistoryLine.objects.filter(actor=user).update(actor_name=new_name)  # also under a former name
@@ -122,6 +123,15 @@ def _set_triggers(state, tables):
         cursor.execute("SET CONSTRAINTS ALL IMMEDIATE")  # a table can't be altered while it has anything to check
         for table in tables:
             cursor.execute(f"ALTER TABLE {table} {state} TRIGGER USER")
+
+
+def _emails_to_addresses(user):
+    """Emails that went to an address of the person, perhaps an earlier one, and not to their account: invitations, and
+    the news that their address has changed."""
+    invited = Q(template="clusters/people/emails/invitation", about__in=[label_of(post) for post in user.posts.all()])
+    notices = ["account/email/email_changed", "account/email/email_corrected"]
+    changed = Q(template__in=notices, body__regex=by_itself(str(as_typed(user.email))))
+    return Email.objects.filter(invited | changed, recipient=None)
 
 
 def _delete_what_is_theirs(user):

@@ -18,7 +18,7 @@ from clusters.models import Post
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from home.personal_data.actions import erase
-from outbox.models import Email
+from outbox.models import Email, Unsubscribed
 from tests import factories
 from tests.factories import PASSWORD
 
@@ -277,3 +277,32 @@ def test_what_two_people_changed_is_refused_however_often_it_is_saved(sign_in, s
         assert not page.context["adminform"].form["is_superuser"].value()  # or it would count as ticked here
 
     assert User.objects.get(pk=support.pk).name == "Ann Theirs"
+
+
+def test_a_number_from_the_log_finds_that_person_alone(sign_in, support, head):
+    factories.person(f"head.{head.pk}@school.example", "Someone else")
+
+    found = sign_in(support).get("/admin/accounts/user/", {"q": f" {head.pk}"}).context["cl"].result_list
+
+    assert list(found) == [head]
+
+
+def test_support_sees_who_has_stopped_the_daily_summary(sign_in, support, head):
+    client = sign_in(support)
+    before = client.get(page_of(head)).text.count("icon-no.svg")
+
+    Unsubscribed.objects.create(user=head)
+
+    assert client.get(page_of(head)).text.count("icon-no.svg") == before + 1
+
+
+def test_erasing_someone_deletes_the_emails_to_the_address_that_they_gave_up(cast, sign_in, superuser):
+    post = people.offer(cast.moss_bank, job=Job.SBM, name="Ann Leaver", email="sbm@moss.example", by=cast.officer)
+    User.objects.filter(pk=post.user_id).update(joined_at=timezone.now(), is_active=True)
+    sign_in(superuser).post(page_of(post.user), {"email": "left_1@school.invalid", "name": "Ann Leaver"})
+    assert Email.objects.filter(address="sbm@moss.example").count() == 2
+    people.offer(cast.brook_lane, job=Job.SBM, name="Next Manager", email="sbm@moss.example", by=cast.officer)
+
+    erase(User.objects.get(pk=post.user_id))
+
+    assert "Brook Lane" in Email.objects.get(address="sbm@moss.example").subject
