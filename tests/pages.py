@@ -134,6 +134,11 @@ def submit(client, name, key, /, **typed):
     return press(client, client.get(reverse(name, args=[key])), **typed)
 
 
+def needs_two_step(response):
+    """Whether a form was stopped because its sender must set up two-step verification first."""
+    return response.status_code == 403 and "Set up two-step verification first" in text(response)
+
+
 def confirm_by_code(client, response):
     """On "Is it you?", which `response` shows, ask for a code and enter it from the email; the page that follows."""
     sent = press(client, response)

@@ -6,12 +6,13 @@ from django.conf import settings
 from django.contrib import messages
 from django.shortcuts import redirect, render
 from django.urls import reverse
-from django.utils.http import urlencode
+from django.utils.http import url_has_allowed_host_and_scheme, urlencode
 
 from accounts import organisations
 from accounts.receivers import TWO_STEP_CONFIRMED, TWO_STEP_SET_UP
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import MONEY_MANAGERS, Permission, Role
+from common.typed import what_was_typed
 
 MANAGES_MONEY = {
     Permission.INVOICE_DRAFT,
@@ -39,7 +40,7 @@ LETS_OTHERS_IN = {Permission.SCHOOL_INVITE_PEOPLE, Permission.LEADER_INVITE, Per
 """What takes it only for those who have it at their organisation. One's own is asked for at every sign-in anyway."""
 
 WANTED = "wanted_page"
-SET_UP = "Set up two-step verification first. You need it if you work for a council, or manage money or invoices."
+SET_UP = "Set up two-step verification first. You need it to manage money, invoices or roles, or to work for a council."
 USE = "Use two-step verification to continue."
 OPEN_WITHOUT = {"account_logout", "account_reauthenticate", "accounts:stay", "accessibility", "cookies", "privacy"}
 OPEN_WITHOUT |= {"account_request_reauthentication_code", "account_confirm_reauthentication_code", "council_colours"}
@@ -106,7 +107,7 @@ def _has_gone_round_organisation(request):
 
 
 def _ask(request):
-    """The redirect, or None where nothing is missing. Having set it up is not enough: this session must have used it,
+    """The way to it, or None where nothing is missing. Having set it up is not enough: this session must have used it,
     unless the person's organisation says that they used its own. The page that the person wanted is kept."""
     if request.session.get(TWO_STEP_CONFIRMED):
         return None
@@ -114,15 +115,23 @@ def _ask(request):
     if not get_adapter().is_mfa_enabled(request.user):
         if _has_gone_round_organisation(request):
             return _use_organisation(request)
-        request.session[WANTED] = wanted
-        messages.warning(request, SET_UP)
-        return redirect("mfa_index")
+        if WANTED not in request.session or wanted != reverse("accounts:settings"):  # where that page's "Back" leads
+            request.session[WANTED] = wanted
+        return _send_to(reverse("mfa_index"), SET_UP, request)
     if _has_used_own(request):
         request.session.pop(WANTED, None)
         return None
-    messages.warning(request, USE)
     page = "mfa_reauthenticate" if "totp" in request.user.second_steps() else "mfa_reauthenticate_webauthn"
-    return redirect(reverse(page, query={"next": wanted}))
+    return _send_to(reverse(page, query={"next": wanted}), USE, request)
+
+
+def _send_to(url, why, request):
+    """Whoever has just sent a form first reads that it wasn't saved, and can copy what they typed."""
+    if request.method == "POST":
+        page = {"url": url, "why": why, "typed": what_was_typed(request)}
+        return render(request, "accounts/two_step_first.html", page, status=403)
+    messages.warning(request, why)
+    return redirect(url)
 
 
 def _has_used_own(request):
@@ -137,4 +146,8 @@ def _use_organisation(request):
 
 
 def _wanted(request):
-    return request.get_full_path() if request.method == "GET" else reverse("home")
+    """The page that was asked for, or the one that a form was sent from."""
+    if request.method == "GET":
+        return request.get_full_path()
+    came_from = request.headers.get("Referer", "")
+    return came_from if url_has_allowed_host_and_scheme(came_from, {request.get_host()}) else reverse("home")

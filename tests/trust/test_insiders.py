@@ -24,7 +24,7 @@ from ledger.payment_terms.actions import set_terms
 from ledger.shares import actions as shares
 from tests import factories
 from tests.funding.conftest import give_money
-from tests.pages import day_in, press, submit, words
+from tests.pages import day_in, needs_two_step, press, submit, words
 from tests.together import overlapping
 from tests.trust.costs import Costs
 
@@ -126,7 +126,7 @@ def test_a_password_alone_brings_in_no_payee_and_changes_nothing_on_an_invoice(c
         (cast.of_cluster.chair, "funding:move_award", award.pk),
         (cast.principal, "clusters:partner_address", cast.college.pk),
     ):
-        assert sign_in(person).post(reverse(name, args=[key])).headers.get("Location") == "/account/2fa/", name
+        assert needs_two_step(sign_in(person).post(reverse(name, args=[key]))), name
 
 
 @pytest.mark.parametrize(

@@ -10,6 +10,7 @@ from ledger.models import Fund, SharedInvoice
 from meetings.models import CalendarAddress
 from partnerships.models import FeeScheme
 from tests import factories
+from tests.pages import needs_two_step
 
 SET_UP = "/account/2fa/"
 
@@ -95,7 +96,7 @@ def test_an_organiser_issues_no_recharge(here, sign_in, two_step, invoice):
     two_step()
     browser = sign_in(here.organiser)
 
-    assert [browser.post(page).headers.get("Location") for page in pages] == [SET_UP] * 4
+    assert [needs_two_step(browser.post(page)) for page in pages] == [True] * 4
 
 
 @pytest.mark.parametrize("who", ["organiser", "sbm"])
@@ -122,7 +123,7 @@ def test_an_organiser_records_no_payment(here, sign_in, two_step, invoice):
     two_step()
 
     assert len(pages) == 2
-    assert [organiser.post(page, {"reference": "Paid"}).headers.get("Location") for page in pages] == [SET_UP] * 2
+    assert [needs_two_step(organiser.post(page, {"reference": "Paid"})) for page in pages] == [True] * 2
 
 
 def test_nor_on_the_pages_that_list_payments(here, sign_in, two_step):
@@ -130,7 +131,7 @@ def test_nor_on_the_pages_that_list_payments(here, sign_in, two_step):
     pages.append(reverse("ledger:group_owed", args=[here.cluster.slug]))
     two_step()
 
-    assert [sign_in(here.organiser).post(page).headers.get("Location") for page in pages] == [SET_UP] * 4
+    assert [needs_two_step(sign_in(here.organiser).post(page)) for page in pages] == [True] * 4
     assert [sign_in(here.heads[1]).get(page).status_code for page in pages] == [200] * 4
 
 
@@ -139,7 +140,7 @@ def test_nobody_changes_a_schools_bank_details(here, sign_in, two_step):
 
     response = sign_in(here.heads[1]).post(reverse("ledger:finance", args=[here.schools[1].pk]), {"pay_to": "12-34-56"})
 
-    assert response.headers.get("Location") == SET_UP
+    assert needs_two_step(response)
 
 
 def test_an_organiser_records_no_contract(here, sign_in, two_step):
@@ -165,7 +166,7 @@ def test_an_organiser_cancels_no_invoice_and_changes_no_terms_or_fund(here, sign
     pages.append(reverse("ledger:enter_fund", args=[fund.pk]))
     two_step()
 
-    assert [sign_in(here.organiser).post(page).headers.get("Location") for page in pages] == [SET_UP] * 3
+    assert [needs_two_step(sign_in(here.organiser).post(page)) for page in pages] == [True] * 3
 
 
 def test_an_organiser_lets_nobody_else_read_or_manage_the_accounts(here, sign_in, two_step):
@@ -173,7 +174,7 @@ def test_an_organiser_lets_nobody_else_read_or_manage_the_accounts(here, sign_in
     pages = [reverse("clusters:grants", args=[here.cluster.slug]), reverse("clusters:hand_over", args=[role.pk])]
     two_step()
 
-    assert [sign_in(here.organiser).post(page).headers.get("Location") for page in pages] == [SET_UP] * 2
+    assert [needs_two_step(sign_in(here.organiser).post(page)) for page in pages] == [True] * 2
 
 
 def test_nothing_but_money_takes_it_of_a_head_teacher(here):

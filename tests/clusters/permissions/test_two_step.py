@@ -21,6 +21,7 @@ from accounts.actions import turn_off_two_step
 from clusters.models import LocalAuthority
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
+from clusters.permissions.two_step import WANTED
 from config.urls import urlpatterns as portal
 from tests.factories import PASSWORD
 from tests.pages import confirm_by_code, text
@@ -83,6 +84,28 @@ def test_an_officer_without_one_is_sent_to_set_it_up(client, officer):
 
     assert response.redirect_chain == [("/account/2fa/", 302)]
     assert "Set up two-step verification first." in response.content.decode()
+
+
+@pytest.mark.parametrize(("came_from", "wanted"), [("http://testserver/costs/", None), ("https://evil.example/", "/")])
+def test_a_form_sent_too_early_shows_what_was_typed_and_leads_back(client, officer, came_from, wanted):
+    sign_in_by_password(client, officer)
+
+    sent = client.post(OFFICERS_PAGE, {"reply": "It was the second quote"}, headers={"Referer": came_from})
+
+    assert sent.status_code == 403
+    assert "That wasn’t saved" in text(sent)
+    assert "It was the second quote" in text(sent)
+    assert 'href="/account/2fa/"' in text(sent)
+    assert client.session[WANTED] == (wanted or came_from)
+
+
+def test_back_to_the_account_page_does_not_forget_the_page_that_was_wanted(client, officer):
+    sign_in_by_password(client, officer)
+    client.get(OFFICERS_PAGE)
+
+    client.get("/account/settings/")
+
+    assert client.session[WANTED] == OFFICERS_PAGE
 
 
 @pytest.mark.django_db(transaction=True)
