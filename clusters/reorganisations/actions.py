@@ -32,7 +32,9 @@ from outbox import actions as outbox
 
 AT_MOST = timedelta(days=3 * 365)
 """Reorganisations are decided two years ahead."""
-HAS_CHANGED = "The plan has changed since you opened this page. Check it again, then agree."
+HAS_CHANGED = (
+    "The plan has changed since you opened this page, or an agreement was taken back. Check it again, then agree."
+)
 TOO_LATE = "The day of the plan has come, so it’s too late to take the agreement back."
 
 
@@ -81,7 +83,9 @@ def give(plan, authority, *, schools=(), takes_rest=False, officer=None, name=""
     part = plan.parts.filter(authority=authority).first() or ReorganisationPart(
         reorganisation=plan, authority=authority, is_new=is_new
     )
-    is_same = part.pk and not officer and part.takes_rest == takes_rest and set(part.schools.all()) == set(schools)
+    is_same = part.pk and part.takes_rest == takes_rest and set(part.schools.all()) == set(schools)
+    if officer and part.agreed_at:
+        is_same = False  # whoever agreed has gone
     if name and name != authority.name and part.can_be_corrected():
         is_same = False
         _record(f"corrected the name of {authority} to {name}", plan, by=by)
@@ -95,14 +99,14 @@ def give(plan, authority, *, schools=(), takes_rest=False, officer=None, name=""
     named = ReorganisationPart.schools.through.objects.filter(reorganisationpart__reorganisation=plan)
     named.filter(school__in=schools).exclude(reorganisationpart=part).delete()
     part.schools.set(schools)
+    if not is_same:
+        _record(f"planned what {authority} takes over", plan, by=by)
+        _ask_again(plan, by=by)
     if officer:
         LocalAuthority.objects.filter(pk=authority.pk).update(is_from_plan=True)
         _withdraw_invitations([authority], by=by)
         officer_name, email = officer
         people.offer(authority, job=Job.OFFICER, name=officer_name, email=email, by=by)
-    if not is_same:
-        _record(f"planned what {authority} takes over", plan, by=by)
-        _ask_again(plan, by=by)
     return plan
 
 
@@ -177,7 +181,7 @@ def take_back(part, *, reason, by):
         raise ValidationError(TOO_LATE)
     if not plan.parts.of_others().filter(pk=part.pk).exclude(agreed_at=None).update(agreed_at=None, agreed_by=None):
         return  # a second press, or a change has asked them again
-    plan.asked_at = timezone.now()  # or a colleague could agree on a page that they had opened before
+    plan.asked_at = timezone.now()  # it's asked again, so nobody can agree on a page that they opened before
     plan.save(update_fields=["asked_at"])
     _record(f"took back the agreement of {part.authority}", plan, by=by, authority=part.authority)
     emails.taken_back(part, reason=reason, by=by)

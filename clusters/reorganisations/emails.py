@@ -12,10 +12,9 @@ def asked(part, *, by):
 
 
 def agreed(part, *, by):
-    """The officers who made the plan read it in their daily summary, or in an email if its day is near."""
+    """The officers of the other councils read it in their daily summary, or in an email if the day is near."""
     plan = part.reorganisation
-    line, to = f"{by} agreed for {part.authority}", members.officers_of(plan.authority)
-    outbox.tell(line, to=to, about=plan, must_act=True, day=plan.takes_effect_on, by=by)
+    _tell([plan, *_other_parts(part)], f"{by} agreed for {part.authority}", plan, by=by)
 
 
 def taken_back(part, *, reason, by):
@@ -23,14 +22,22 @@ def taken_back(part, *, reason, by):
     councils in it only learn that it waits."""
     plan, template = part.reorganisation, "clusters/reorganisations/emails/taken_back"
     outbox.take_back_ending(f" agreed for {part.authority}", about=plan)
-    said = {"part": part, "plan": plan, "reason": reason}
-    for about in plan, part:
-        to = members.officers_of(about.authority)
+    said, planners = {"part": part, "plan": plan, "reason": reason}, set(members.officers_of(plan.authority))
+    for about, to in (plan, planners), (part, set(members.officers_of(part.authority)) - planners):
         outbox.send(template, to=to, about=about, by=by, may_repeat=True, url=about.get_absolute_url(), **said)
     line = f"{part.authority} has taken back its agreement. Nothing moves unless it agrees again"
-    for other in plan.parts.of_others().for_guard().exclude(pk=part.pk):
-        to = members.officers_of(other.authority)
-        outbox.tell(line, to=to, about=other, must_act=True, day=plan.takes_effect_on, by=by)
+    _tell(_other_parts(part), line, plan, by=by)
+
+
+def _other_parts(part):
+    return part.reorganisation.parts.of_others().for_guard().exclude(pk=part.pk)
+
+
+def _tell(rows, line, plan, *, by):
+    """Tell the officers of each of `rows`, which are `plan` or its parts."""
+    for row in rows:
+        to = members.officers_of(row.authority)
+        outbox.tell(line, to=to, about=row, must_act=True, day=plan.takes_effect_on, by=by)
 
 
 def done(part, *, officers, to_invite):

@@ -119,9 +119,8 @@ class ReorganisationPartQuerySet(ScopedQuerySet):
         return self.filter(reorganisation__in=Reorganisation.objects.open())
 
     def announced(self):
-        """Those for a day ahead that their authority knows of: it was asked, or the plan added it. Soonest first."""
+        """Those to come that their authority knows of: it was asked, or the plan added it. Soonest first."""
         known = self.to_come().of_others().filter(Q(reorganisation__asked_at__isnull=False) | Q(is_new=True))
-        known = known.filter(reorganisation__takes_effect_on__gt=timezone.localdate())
         return known.for_guard().order_by("reorganisation__takes_effect_on", "pk")
 
     def to_agree(self):

@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clusters.models import LocalAuthority, Reorganisation, School
-from clusters.people.actions import offer
+from clusters.people.actions import hand_over, offer
 from clusters.permissions.table import Job
 from clusters.reorganisations import actions
 from clusters.reorganisations.division import Division
@@ -16,7 +16,7 @@ from meetings.models import Term
 from meetings.terms.actions import IN_HOLIDAYS
 from outbox.models import Email
 from tests import factories
-from tests.home.reorganising.conftest import agreed, join, midnight, split
+from tests.home.reorganising.conftest import agree_for, agreed, join, midnight, split
 from tests.pages import press, submit, text, words
 from tests.together import at_once
 
@@ -117,12 +117,16 @@ def test_a_third_council_keeps_its_agreement_and_is_not_told_the_reason(county, 
     assert "Cabinet" not in said
     assert west.reorganisation.parts.get(agreed_at=None) == east
 
+    actions.agree(east, seen=Reorganisation.objects.get().asked_at.isoformat(), by=east.agreed_by)
 
-def test_a_plan_whose_day_has_passed_is_no_longer_announced(cast, part, sign_in):
+    assert all("agreed for East Wood" in emails_to(each)[-1].text for each in (west.agreed_by, county.officer))
+
+
+def test_a_plan_whose_day_has_come_is_announced_without_it(cast, part, sign_in):
     Reorganisation.objects.update(takes_effect_on=timezone.localdate())
     client = sign_in(cast.outsider)
 
-    assert "plans to hand over" not in words(client.get(cast.elsewhere.get_absolute_url()))
+    assert "plans to hand over schools to Elsewhere. See" in words(client.get(cast.elsewhere.get_absolute_url()))
     assert "too late" in words(client.get(reverse("take_back_agreement", args=[part.pk])))
     with pytest.raises(ValidationError, match="too late"):
         actions.take_back(part, reason="Too soon", by=cast.outsider)
@@ -145,6 +149,17 @@ def test_a_council_that_gets_another_first_officer_must_agree_again(county, tomo
     actions.give(east.reorganisation, east.authority, officer=("Another", "another@991.example"), **same)
 
     assert east.reorganisation.parts.get(pk=east.pk).agreed_at is None
+    assert "plans to hand over" in Email.objects.get(address="another@991.example").body
+
+
+def test_correcting_one_councils_invitation_keeps_the_agreement_of_another(county, tomorrow):
+    east, west = split(county, tomorrow, agreed=False).parts.for_guard().order_by("pk")
+    agree_for(east)
+
+    officer = ("Officer, West", "right@992.example")
+    actions.give(west.reorganisation, west.authority, takes_rest=True, officer=officer, by=county.officer)
+
+    assert west.reorganisation.parts.get(agreed_at=None) == west
 
 
 def test_saving_the_same_schools_keeps_the_agreement(cast, plan, sign_in):
@@ -192,6 +207,15 @@ def test_the_new_officer_is_told_which_invitations_have_stopped_working(cast, pl
     assert "Lapsed Manager, school business manager at Moss Bank" in said
     assert "Own Manager" not in said
     assert "Staying Manager" not in said
+
+
+def test_so_does_an_officers_offer_to_take_over_from_an_organiser(cast, emails_to):
+    agreed(cast.ashworth, cast.officer, cast.elsewhere, cast.outsider, takes_rest=True)
+    hand_over(cast.cluster.posts.get(user=cast.organiser), cast.member, by=cast.officer)
+
+    midnight()
+
+    assert f"{cast.member}, organiser of" in emails_to(cast.outsider)[-1].text
 
 
 def test_an_organiser_hears_that_a_meeting_is_now_in_the_holidays(cast, plan, news_to):
