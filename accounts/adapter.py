@@ -15,8 +15,9 @@ from allauth.mfa.utils import is_mfa_enabled
 from allauth.socialaccount.adapter import DefaultSocialAccountAdapter
 from allauth.socialaccount.providers.base import AuthProcess
 from django.conf import settings
+from django.contrib import messages
 from django.core.exceptions import ValidationError
-from django.shortcuts import redirect
+from django.shortcuts import redirect, render
 from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils import timezone
@@ -188,10 +189,25 @@ class TwoStepAdapter(DefaultMFAAdapter):
 class SocialAccountAdapter(DefaultSocialAccountAdapter):
     """Accounts of people's own organisations. They let in people who have joined or were invited, and nobody else."""
 
+    error_messages = DefaultSocialAccountAdapter.error_messages | {
+        "no_password": "Choose a password first, under “Your account”. Then you can remove this account",
+    }
+
     def is_open_for_signup(self, request, sociallogin):
-        """No: people come by invitation only."""
-        log_refusal(organisations.address_of(sociallogin), "because there is no invitation")
-        return False
+        """No: people come by invitation only. The log says why this account is nobody's, and the page what to do."""
+        address, has_another = organisations.address_of(sociallogin), False
+        if not address:
+            why = "the organisation doesn't vouch for the address"
+        elif not organisations.may_vouch_for(address, sociallogin):
+            why = "the address isn't in the organisation's domains"
+        elif has_another := organisations.has_another_account(address, sociallogin):
+            why = "another account of the organisation is connected"
+        else:
+            why = "there is no invitation"
+        log_refusal(address, f"because {why}")
+        page = "socialaccount/another_account.html" if has_another else "account/signup_closed.html"
+        known_as = next(iter(organisations.addresses_at(sociallogin.account)), "")
+        raise ImmediateHttpResponse(render(request, page, {"known_as": known_as}))
 
     def pre_social_login(self, request, sociallogin):
         """Whoever connects an account confirms who they are first, then starts again. allauth would keep the account,
@@ -199,6 +215,7 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
         is_connecting = sociallogin.state.get("process") == AuthProcess.CONNECT
         if is_connecting and get_adapter().is_reauthentication_required(app="allauth.socialaccount"):
             confirm = reverse("account_reauthenticate", query={"next": reverse("socialaccount_connections")})
+            messages.info(request, "The account isn’t connected yet. Confirm that it’s you, then connect it again.")
             raise ImmediateHttpResponse(redirect(confirm))
 
     def on_authentication_error(self, request, provider, error=None, exception=None, extra_context=None):
@@ -216,6 +233,8 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
             return None
         if sociallogin.state.get("process") == AuthProcess.CONNECT:
             return None
+        if organisations.has_another_account(address, sociallogin):
+            return None  # an address such as head@ may have passed to their successor
         if not user.has_joined:
             invitation = user.invitations.open().filter(email=address).first()
             if invitation is None:

@@ -13,7 +13,7 @@ from accounts import actions
 from accounts.models import ERASED, Invitation, User
 from common.admin import ReadOnlyAdmin, SupportAdmin
 from common.editing import SharedForm
-from outbox.models import Unsubscribed
+from outbox.actions import wants_summary
 
 
 class UserForm(SharedForm, forms.ModelForm):
@@ -63,14 +63,14 @@ class UserAdmin(SupportAdmin):
 
     def get_search_results(self, request, queryset, search_term):
         """A number alone means that person, not everyone who has it in their address."""
-        if re.fullmatch(r"[0-9]{1,18}", search_term.strip()):
-            return queryset.filter(pk=search_term), False
+        if number := re.fullmatch(r"[0-9]{1,18}", search_term.strip()):
+            return queryset.filter(pk=number[0]), False
         return super().get_search_results(request, queryset, search_term)
 
     @admin.display(boolean=True, description="Gets the daily summary")
     def gets_summary(self, user):
         """People can stop it themselves."""
-        return not Unsubscribed.objects.filter(user=user).exists()
+        return user.is_active and wants_summary(user)
 
     def has_add_permission(self, request):
         """People come by invitation."""

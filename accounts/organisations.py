@@ -1,6 +1,6 @@
 """What people's own organisations say about them when they sign in with OpenID Connect, and what of it counts."""
 
-from allauth.socialaccount.models import SocialLogin
+from allauth.socialaccount.models import SocialAccount, SocialLogin
 from django.conf import settings
 
 from accounts.models import User
@@ -34,6 +34,13 @@ def may_vouch_for(address, sociallogin):
     runs the directory of one school could sign in as anyone at the council."""
     domains = sociallogin.account.get_provider().app.settings["domains"]
     return not domains or address.rpartition("@")[2].lower() in map(str.lower, domains)
+
+
+def has_another_account(address, sociallogin):
+    """Whether the person at `address` has connected another account of the organisation of `sociallogin`."""
+    account = sociallogin.account
+    theirs = SocialAccount.objects.filter(user__email=User.objects.normalize_email(address), provider=account.provider)
+    return theirs.exclude(uid=account.uid).exists()
 
 
 def has_confirmed_two_steps(sociallogin):

@@ -3,6 +3,7 @@
 from allauth.account.signals import email_changed, login_code_rejected, password_reset, user_logged_in
 from allauth.mfa.models import Authenticator
 from allauth.mfa.signals import authentication_failed, authenticator_added, authenticator_used
+from allauth.socialaccount.signals import social_account_removed
 from django.contrib import messages
 from django.contrib.auth.signals import user_logged_out
 from django.dispatch import receiver
@@ -44,6 +45,12 @@ def trust_this_session_alone(sender, *, request, user, authenticator, **kwargs):
         return
     request.session[TWO_STEP_SET_UP] = True
     actions.sign_out_everywhere(user, but=request.session.session_key)
+
+
+@receiver(social_account_removed)
+def end_other_sessions(sender, *, request, **kwargs):
+    """Whoever signed in with the account that was removed may be someone else."""
+    actions.sign_out_everywhere(request.user, but=request.session.session_key)
 
 
 @receiver(authenticator_used)

@@ -75,8 +75,12 @@ def sign_out(request):
 
 @public
 def sign_in_at_organisation(request, provider_id):
-    """Send someone to their organisation with allauth."""
-    return _unless_away(openid_connect.login, request, provider_id)
+    """Send someone to their organisation with allauth, by a page that goes on by itself. The organisation may pass them
+    on to any host, and Chrome checks every redirect after a form against the security policy."""
+    response = _unless_away(openid_connect.login, request, provider_id)
+    if request.method == "POST" and response.status_code == 302:
+        return render(request, "socialaccount/login_redirect.html", {"redirect_to": response["Location"]})
+    return response
 
 
 @public
@@ -115,6 +119,7 @@ def settings(request):
         "has_two_step": get_adapter().is_mfa_enabled(request.user),
         "has_it_at_organisation": organisations.has_second_factor(request.user),
         "organisations": portal.ORGANISATIONS,
+        "has_connected": bool(portal.ORGANISATIONS) and request.user.socialaccount_set.exists(),
         "sends_texts": bool(portal.NOTIFY_KEY),
     }
     return render(request, "accounts/settings.html", page)

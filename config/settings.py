@@ -4,7 +4,6 @@ import tomllib
 from datetime import timedelta
 from email.utils import formataddr, parseaddr
 from pathlib import Path
-from urllib.parse import urljoin
 
 import environ
 from django.conf import global_settings
@@ -362,10 +361,10 @@ ORGANISATIONS = [
             "server_url": env.str(f"OIDC_{name}_URL"),
             "oauth_pkce_enabled": True,
             "two_steps": env.str(f"OIDC_{name}_TWO_STEPS", default="amr=mfa"),
-            "domains": env.list(f"OIDC_{name}_DOMAINS", default=[]),
+            "domains": [domain.strip() for domain in env.list(f"OIDC_{name}_DOMAINS", default=[])],
         },
     }
-    for name in map(str.upper, env.list("OIDC", default=[]))
+    for name in (each.strip().upper() for each in env.list("OIDC", default=[]))
 ]
 SOCIALACCOUNT_PROVIDERS = {"openid_connect": {"APPS": ORGANISATIONS}}
 ALLAUTH_TRUSTED_PROXY_COUNT = env.int("TRUSTED_PROXY_COUNT", default=0)
@@ -405,7 +404,7 @@ SECURE_CSP = {
     "object-src": [CSP.NONE],
     "base-uri": [CSP.NONE],
     "frame-ancestors": [CSP.NONE],
-    "form-action": [CSP.SELF, *(urljoin(each["settings"]["server_url"], "/") for each in ORGANISATIONS)],
+    "form-action": [CSP.SELF],
 }
 
 # --- monitoring ------------------------------------------------------------------------------------

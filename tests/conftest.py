@@ -11,6 +11,8 @@ from django.core.cache import cache
 from django.db import connection, transaction
 from django.db.models import Model
 from django.test import Client, override_settings
+from oidc_provider_mock import User as Account
+from oidc_provider_mock import run_server_in_thread
 
 from config.celery import app
 from outbox.models import Email, News
@@ -162,3 +164,24 @@ def internet(monkeypatch, tmp_path):
     yield made
     made.server.shutdown()
     made.server.server_close()
+
+
+@pytest.fixture
+def provider(settings, monkeypatch):
+    """Make the provider of Northmoor Council, with one account that says `claims` of its person."""
+    monkeypatch.setenv("AUTHLIB_INSECURE_TRANSPORT", "1")
+    running = []
+
+    def run(domains=(), sub="17", **claims):
+        server = run_server_in_thread(user_claims=[Account(sub=sub, claims=claims)])
+        running.append(server)
+        address = f"http://localhost:{server.__enter__().server_port}"
+        own = {"server_url": address, "oauth_pkce_enabled": True, "two_steps": "amr=mfa"}
+        own["domains"] = domains
+        council = {"provider_id": "council", "name": "Northmoor Council", "client_id": "portal", "secret": "secret"}
+        settings.ORGANISATIONS = [{**council, "settings": own}]
+        settings.SOCIALACCOUNT_PROVIDERS = {"openid_connect": {"APPS": settings.ORGANISATIONS}}
+
+    yield run
+    for server in running:
+        server.__exit__(None, None, None)

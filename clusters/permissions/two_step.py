@@ -142,7 +142,8 @@ def _has_used_own(request):
 def _use_organisation(request):
     is_way_back = request.resolver_match.view_name == "openid_connect_callback"  # which works only once
     again = f"{reverse('account_login')}?{urlencode({'next': reverse('home') if is_way_back else _wanted(request)})}"
-    return render(request, "accounts/use_organisation.html", {"again": again}, status=403)
+    page = {"again": again, "typed": what_was_typed(request)}
+    return render(request, "accounts/use_organisation.html", page, status=403)
 
 
 def _wanted(request):

@@ -131,6 +131,7 @@ def _emails_to_addresses(user):
     invited = Q(template="clusters/people/emails/invitation", about__in=[label_of(post) for post in user.posts.all()])
     notices = ["account/email/email_changed", "account/email/email_corrected"]
     changed = Q(template__in=notices, body__regex=by_itself(str(as_typed(user.email))))
+    changed &= ~Q(address=user.email)  # that went to whoever had the address before them
     return Email.objects.filter(invited | changed, recipient=None)
 
 

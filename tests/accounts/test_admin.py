@@ -306,3 +306,12 @@ def test_erasing_someone_deletes_the_emails_to_the_address_that_they_gave_up(cas
     erase(User.objects.get(pk=post.user_id))
 
     assert "Brook Lane" in Email.objects.get(address="sbm@moss.example").subject
+
+
+def test_erasing_someone_keeps_the_notice_to_whoever_had_their_address_before(sign_in, superuser, head):
+    shared = head.email
+    sign_in(superuser).post(page_of(head), {"email": "moved@brook.example", "name": head.name})
+
+    erase(factories.person(shared, "Next Head"))
+
+    assert Email.objects.filter(template="account/email/email_corrected").exists()

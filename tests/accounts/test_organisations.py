@@ -14,8 +14,6 @@ from allauth.socialaccount.providers.oauth2.client import OAuth2Client, OAuth2Er
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
-from oidc_provider_mock import User as Account
-from oidc_provider_mock import run_server_in_thread
 
 from accounts import actions, organisations
 from accounts import actions as accounts
@@ -32,36 +30,15 @@ from tests.together import overlapping
 VOUCHED_FOR = {"email_verified": True}
 
 
-@pytest.fixture
-def provider(settings, monkeypatch):
-    """Make the provider of Northmoor Council, with one account that says `claims` of its person."""
-    monkeypatch.setenv("AUTHLIB_INSECURE_TRANSPORT", "1")
-    running = []
-
-    def run(domains=(), **claims):
-        server = run_server_in_thread(user_claims=[Account(sub="17", claims=claims)])
-        running.append(server)
-        address = f"http://localhost:{server.__enter__().server_port}"
-        own = {"server_url": address, "oauth_pkce_enabled": True, "two_steps": "amr=mfa"}
-        own["domains"] = domains
-        council = {"provider_id": "council", "name": "Northmoor Council", "client_id": "portal", "secret": "secret"}
-        settings.ORGANISATIONS = [{**council, "settings": own}]
-        settings.SOCIALACCOUNT_PROVIDERS = {"openid_connect": {"APPS": settings.ORGANISATIONS}}
-
-    yield run
-    for server in running:
-        server.__exit__(None, None, None)
-
-
-def press(client, page="/account/login/"):
+def press(client, page="/account/login/", sub="17"):
     """Press the organisation's button on `page`, say yes there, and follow the way back."""
     (address,) = re.findall(r'action="(/account/oidc/[^"]+)"', client.get(page).content.decode())
-    return go_there_and_back(client, address)
+    return go_there_and_back(client, address, sub)
 
 
-def go_there_and_back(client, address):
-    there = client.post(address).url
-    back = requests.post(there, data={"sub": "17"}, allow_redirects=False, timeout=10).headers["Location"]
+def go_there_and_back(client, address, sub="17"):
+    there = client.post(address).context["redirect_to"]
+    back = requests.post(there, data={"sub": sub}, allow_redirects=False, timeout=10).headers["Location"]
     return client.get(back.removeprefix("http://testserver"), follow=True)
 
 
@@ -412,3 +389,59 @@ def test_whoever_loses_their_password_with_their_address_reads_how_to_sign_in(cl
     change_own_address(client, head, "married@mossbank.example")
 
     assert "your password no longer works. Please sign in again" in words(client.get("/", follow=True))
+
+
+def test_a_successors_new_account_with_the_same_address_does_not_get_in(client, head, provider, caplog):
+    provider(email=head.email, **VOUCHED_FOR)
+    press(Client())
+    provider(sub="18", email=head.email.upper(), amr=["mfa"], **VOUCHED_FOR)
+
+    assert "This account isn’t connected" in text(press(client, sub="18"))
+    assert client.get("/account/settings/").status_code == 302
+    assert SocialAccount.objects.get().uid == "17"
+    assert "because another account of the organisation is connected" in caplog.text
+
+    actions.turn_off_two_step(head)  # it was the same person after all
+
+    assert press(client, sub="18").context["user"] == head
+
+
+@pytest.mark.parametrize(
+    ("claims", "why"),
+    [
+        ({}, "the organisation doesn't vouch for the address"),
+        ({"domains": ["council.example"], **VOUCHED_FOR}, "the address isn't in the organisation's domains"),
+        (VOUCHED_FOR, "there is no invitation"),
+    ],
+)
+def test_a_refusal_names_the_address_and_the_log_says_why(client, db, provider, caplog, claims, why):
+    provider(email="alias@brooklane.example", **claims)
+
+    assert "Your organisation knows you as alias@brooklane.example" in text(press(client))
+    assert f"because {why}" in caplog.text
+    assert "alias@" not in "".join(each.message for each in caplog.records if each.name == "accounts.adapter")
+
+
+def test_removing_an_account_ends_the_sessions_that_came_by_it(client, head, provider):
+    provider(email=head.email, **VOUCHED_FOR)
+    other = Client()
+    press(other)
+    press(client)
+    assert "Not connected" not in words(client.get("/account/settings/"))
+
+    client.post(reverse("socialaccount_connections"), {"account": SocialAccount.objects.get().pk})
+
+    assert "Not connected" in words(client.get("/account/settings/"))
+    assert other.get("/account/settings/").status_code == 302
+
+
+def test_a_form_that_needs_the_organisations_second_factor_shows_what_was_typed(cast, provider, sign_in):
+    provider(email=cast.member.email, amr=["mfa"], **VOUCHED_FOR)
+    press(Client())
+
+    sent = sign_in(cast.member).post(
+        reverse("clusters:invite_to_school", args=[cast.moss_bank.pk]), {"name": "A. Tate"}
+    )
+
+    assert sent.status_code == 403
+    assert "A. Tate" in text(sent)

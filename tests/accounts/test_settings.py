@@ -50,7 +50,7 @@ def test_an_organisation_appears_once_configured():
     shown = installation(
         PORTAL_URL="https://portal.example",
         DJANGO_SETTINGS_MODULE="config.settings",
-        OIDC="council",
+        OIDC=" council",  # as after a comma
         OIDC_COUNCIL_NAME="Northmoor Council",
         OIDC_COUNCIL_URL="https://login.example/directory/v2.0/.well-known/openid-configuration",
         OIDC_COUNCIL_CLIENT_ID="id",
@@ -58,7 +58,7 @@ def test_an_organisation_appears_once_configured():
     )
 
     assert "Northmoor Council account" in shown["page"]
-    assert "form-action 'self' https://login.example/;" in shown["policy"] + ";"
+    assert "form-action 'self';" in shown["policy"] + ";"
 
 
 def test_the_policy_allows_only_our_own_files_and_no_frames(with_https):

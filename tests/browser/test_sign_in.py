@@ -107,6 +107,16 @@ def test_a_passkey_is_added_and_signs_in_without_a_password(page, head):
     expect(page.get_by_text(f"Signed in as {head}")).to_be_visible()
 
 
+def test_the_organisations_button_leaves_for_a_host_that_the_policy_does_not_name(page, head, provider):
+    provider(email=head.email, email_verified=True)
+    page.goto("/account/login/?next=/account/settings/")
+
+    page.get_by_role("button", name="Northmoor Council account").click()
+    page.get_by_role("button", name="17").click()
+
+    expect(page).to_have_url(re.compile("/account/settings/$"))
+
+
 def test_a_key_that_fails_says_so(page, head):
     phone = page.context.new_cdp_session(page)
     phone.send("WebAuthn.enable")
