@@ -200,8 +200,8 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
             why = "the organisation doesn't vouch for the address"
         elif not organisations.may_vouch_for(address, sociallogin):
             why = "the address isn't in the organisation's domains"
-        elif has_another := organisations.has_another_account(address, sociallogin):
-            why = "another account of the organisation is connected"
+        elif has_another := organisations.has_connected(address):
+            why = "another account is connected"
         else:
             why = "there is no invitation"
         log_refusal(address, f"because {why}")
@@ -233,7 +233,7 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
             return None
         if sociallogin.state.get("process") == AuthProcess.CONNECT:
             return None
-        if organisations.has_another_account(address, sociallogin):
+        if organisations.has_connected(address):
             return None  # an address such as head@ may have passed to their successor
         if not user.has_joined:
             invitation = user.invitations.open().filter(email=address).first()

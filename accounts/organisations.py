@@ -36,11 +36,14 @@ def may_vouch_for(address, sociallogin):
     return not domains or address.rpartition("@")[2].lower() in map(str.lower, domains)
 
 
-def has_another_account(address, sociallogin):
-    """Whether the person at `address` has connected another account of the organisation of `sociallogin`."""
-    account = sociallogin.account
-    theirs = SocialAccount.objects.filter(user__email=User.objects.normalize_email(address), provider=account.provider)
-    return theirs.exclude(uid=account.uid).exists()
+def has_connected(address):
+    """Whether the person at `address` has connected an account of an organisation that can still sign people in."""
+    theirs = SocialAccount.objects.filter(user__email=User.objects.normalize_email(address))
+    return theirs.filter(provider__in=_providers()).exists()
+
+
+def _providers():
+    return [organisation["provider_id"] for organisation in settings.ORGANISATIONS]
 
 
 def has_confirmed_two_steps(sociallogin):
@@ -53,8 +56,7 @@ def has_confirmed_two_steps(sociallogin):
 
 def has_second_factor(user):
     """Whether `user` used a second factor when they last signed in at one of their organisations. One query."""
-    known = [organisation["provider_id"] for organisation in settings.ORGANISATIONS]
-    accounts = user.socialaccount_set.filter(provider__in=known)
+    accounts = user.socialaccount_set.filter(provider__in=_providers())
     return any(has_confirmed_two_steps(SocialLogin(account=account)) for account in accounts)
 
 

@@ -119,7 +119,7 @@ def settings(request):
         "has_two_step": get_adapter().is_mfa_enabled(request.user),
         "has_it_at_organisation": organisations.has_second_factor(request.user),
         "organisations": portal.ORGANISATIONS,
-        "has_connected": bool(portal.ORGANISATIONS) and request.user.socialaccount_set.exists(),
+        "has_connected": organisations.has_connected(request.user.email),
         "sends_texts": bool(portal.NOTIFY_KEY),
     }
     return render(request, "accounts/settings.html", page)

@@ -6,7 +6,7 @@ from django.shortcuts import render
 
 NOT_TYPED = re.compile(
     r".*password.*|csrf.*|code|credential|(.+_)?key|opened|seen(_.+)?|shown(_for)?|month|warned|step|typed_by|.+_which"
-    r"|do|next|version|(base|sent)-\d+",
+    r"|account|do|next|version|(base|sent)-\d+",
     re.DOTALL,  # without this, a long name that ends in a line break is very slow to check
 )
 """Names of boxes that hold secrets, and of hidden ones, whole: a cost's "cfr_code" was typed."""

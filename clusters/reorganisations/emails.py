@@ -7,6 +7,8 @@ from outbox import actions as outbox
 
 def asked(part, *, by):
     """The officers of the authority that takes something over are asked to agree, or to agree again."""
+    if part.agreed_at:
+        _no_longer_agreed(part)
     to = members.officers_of(part.authority)
     outbox.send("clusters/reorganisations/emails/asked", to=to, about=part, by=by, part=part, plan=part.reorganisation)
 
@@ -21,12 +23,17 @@ def taken_back(part, *, reason, by):
     """The officers of both councils hear at once why the plan can't take effect as things stand. Those of the other
     councils in it only learn that it waits."""
     plan, template = part.reorganisation, "clusters/reorganisations/emails/taken_back"
-    outbox.take_back_ending(f" agreed for {part.authority}", about=plan)
+    _no_longer_agreed(part)
     said, planners = {"part": part, "plan": plan, "reason": reason}, set(members.officers_of(plan.authority))
     for about, to in (plan, planners), (part, set(members.officers_of(part.authority)) - planners):
         outbox.send(template, to=to, about=about, by=by, may_repeat=True, url=about.get_absolute_url(), **said)
     line = f"{part.authority} has taken back its agreement. Nothing moves unless it agrees again"
     _tell(_other_parts(part), line, plan, by=by)
+
+
+def _no_longer_agreed(part):
+    for row in [part.reorganisation, *_other_parts(part)]:
+        outbox.take_back_ending(f" agreed for {part.authority}", about=row)
 
 
 def _other_parts(part):

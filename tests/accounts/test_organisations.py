@@ -193,7 +193,9 @@ def test_no_organisation_is_connected_at_a_computer_that_was_left(head, provider
     provider(email=head.email, **VOUCHED_FOR)
     browser = sign_in(head)
 
-    assert "Is it you?" in text(go_there_and_back(browser, "/account/oidc/council/login/?process=connect"))
+    asked = text(go_there_and_back(browser, "/account/oidc/council/login/?process=connect"))
+    assert "Is it you?" in asked
+    assert "then connect it again" in asked
     confirm_by_code(browser, browser.get("/account/2fa/totp/activate/", follow=True))  # the owner is back
     assert not SocialAccount.objects.exists()
 
@@ -399,7 +401,7 @@ def test_a_successors_new_account_with_the_same_address_does_not_get_in(client, 
     assert "This account isn’t connected" in text(press(client, sub="18"))
     assert client.get("/account/settings/").status_code == 302
     assert SocialAccount.objects.get().uid == "17"
-    assert "because another account of the organisation is connected" in caplog.text
+    assert "because another account is connected" in caplog.text
 
     actions.turn_off_two_step(head)  # it was the same person after all
 
@@ -445,3 +447,30 @@ def test_a_form_that_needs_the_organisations_second_factor_shows_what_was_typed(
 
     assert sent.status_code == 403
     assert "A. Tate" in text(sent)
+
+
+@pytest.mark.parametrize("is_still_used", [True, False])
+def test_an_account_at_another_organisation_keeps_a_second_one_out(client, head, provider, settings, is_still_used):
+    provider(email=head.email, **VOUCHED_FOR)
+    SocialAccount.objects.create(user=head, provider="trust", uid="5")
+    if is_still_used:
+        settings.ORGANISATIONS = [*settings.ORGANISATIONS, {"provider_id": "trust"}]
+
+    assert ("This account isn’t connected" in text(press(client))) is is_still_used
+
+
+def test_someone_without_a_password_reads_what_to_do_before_removing_their_account(client, provider, invited):
+    provider(email=invited.email, **VOUCHED_FOR)
+    press(client)
+
+    refused = client.post(reverse("socialaccount_connections"), {"account": SocialAccount.objects.get().pk})
+
+    assert "Choose a password first" in text(refused)
+
+
+def test_a_failure_at_the_organisation_does_not_ask_someone_who_is_signed_in_to_sign_in(head, provider, sign_in):
+    provider()
+    browser = sign_in(head)
+
+    assert "You’re still signed in" in text(browser.get("/account/oidc/council/login/callback/?code=1&state=2"))
+    assert "Go to your account" in text(browser.get(reverse("socialaccount_login_cancelled")))

@@ -19,6 +19,7 @@ print(json.dumps({
     "cookies": [getattr(settings, f"{kind}_COOKIE_NAME") for kind in ("SESSION", "CSRF", "MESSAGE", "BROWSER")],
     "secure": [settings.SESSION_COOKIE_SECURE, settings.CSRF_COOKIE_SECURE],
     "policy": shown["Content-Security-Policy"],
+    "domains": [each["settings"]["domains"] for each in settings.ORGANISATIONS],
     "page": shown.content.decode(),
 }))
 """
@@ -53,11 +54,13 @@ def test_an_organisation_appears_once_configured():
         OIDC=" council",  # as after a comma
         OIDC_COUNCIL_NAME="Northmoor Council",
         OIDC_COUNCIL_URL="https://login.example/directory/v2.0/.well-known/openid-configuration",
+        OIDC_COUNCIL_DOMAINS="northmoor.example, school.example",
         OIDC_COUNCIL_CLIENT_ID="id",
         OIDC_COUNCIL_CLIENT_SECRET="secret",
     )
 
     assert "Northmoor Council account" in shown["page"]
+    assert shown["domains"] == [["northmoor.example", "school.example"]]
     assert "form-action 'self';" in shown["policy"] + ";"
 
 

@@ -111,8 +111,8 @@ def test_the_organisations_button_leaves_for_a_host_that_the_policy_does_not_nam
     provider(email=head.email, email_verified=True)
     page.goto("/account/login/?next=/account/settings/")
 
-    page.get_by_role("button", name="Northmoor Council account").click()
-    page.get_by_role("button", name="17").click()
+    press(page, "Northmoor Council account")
+    press(page, "17")
 
     expect(page).to_have_url(re.compile("/account/settings/$"))
 

@@ -1,6 +1,6 @@
 """The council that takes schools over, and the schools themselves: what they know and what they can do."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -14,7 +14,7 @@ from clusters.reorganisations import actions
 from clusters.reorganisations.division import Division
 from meetings.models import Term
 from meetings.terms.actions import IN_HOLIDAYS
-from outbox.models import Email
+from outbox.models import Email, News
 from tests import factories
 from tests.home.reorganising.conftest import agree_for, agreed, join, midnight, split
 from tests.pages import press, submit, text, words
@@ -120,6 +120,15 @@ def test_a_third_council_keeps_its_agreement_and_is_not_told_the_reason(county, 
     actions.agree(east, seen=Reorganisation.objects.get().asked_at.isoformat(), by=east.agreed_by)
 
     assert all("agreed for East Wood" in emails_to(each)[-1].text for each in (west.agreed_by, county.officer))
+
+
+def test_no_summary_says_that_a_council_has_agreed_once_it_is_asked_again(county, tomorrow):
+    plan, agreements = split(county, tomorrow + timedelta(days=30)), News.objects.filter(line__contains=" agreed for ")
+    assert agreements.exists()
+
+    actions.plan(plan.authority, takes_effect_on=tomorrow + timedelta(days=31), by=county.officer)
+
+    assert not agreements.exists()
 
 
 def test_a_plan_whose_day_has_come_is_announced_without_it(cast, part, sign_in):
