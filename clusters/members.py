@@ -252,6 +252,12 @@ def officers_of(authority):
     return people_with({Role.OFFICER}, on=authority)
 
 
+def with_officers(authorities):
+    """The ids of those of `authorities` that have a governance officer who joined."""
+    posts = Post.objects.current().accepted().filter(authority__in=authorities, job=Job.OFFICER)
+    return set(posts.values_list("authority", flat=True))
+
+
 def who_is_told(*groups):
     """Everyone who gets emails about any of `groups`: those who sit in it for a school, those with a post in it and,
     for a governor group, the authority's officers. Only people who joined, by name, each once."""

@@ -83,7 +83,7 @@ class RequireTwoStepVerification:
         return self.get_response(request)
 
     def process_view(self, request, view, args, kwargs):
-        """A redirect to where the person sets it up or uses it; None where the page may open. One whose address holds a
+        """What leads the person to set it up or use it; None where the page may open. One whose address holds a
         secret token opens for whoever has the link, signed in or not."""
         page = request.resolver_match.view_name or ""
         changes_factors = page in ADD_A_FACTOR or (page == "socialaccount_connections" and request.method == "POST")
@@ -107,8 +107,9 @@ def _has_gone_round_organisation(request):
 
 
 def _ask(request):
-    """The way to it, or None where nothing is missing. Having set it up is not enough: this session must have used it,
-    unless the person's organisation says that they used its own. The page that the person wanted is kept."""
+    """The response that asks for it, or None where nothing is missing. Having set it up is not enough: this session
+    must have used it, unless the person's organisation says that they used its own. The page that the person wanted is
+    kept."""
     if request.session.get(TWO_STEP_CONFIRMED):
         return None
     wanted = _wanted(request)
@@ -117,15 +118,15 @@ def _ask(request):
             return _use_organisation(request)
         if WANTED not in request.session or wanted != reverse("accounts:settings"):  # where that page's "Back" leads
             request.session[WANTED] = wanted
-        return _send_to(reverse("mfa_index"), SET_UP, request)
+        return _send_to(request, reverse("mfa_index"), why=SET_UP)
     if _has_used_own(request):
         request.session.pop(WANTED, None)
         return None
     page = "mfa_reauthenticate" if "totp" in request.user.second_steps() else "mfa_reauthenticate_webauthn"
-    return _send_to(reverse(page, query={"next": wanted}), USE, request)
+    return _send_to(request, reverse(page, query={"next": wanted}), why=USE)
 
 
-def _send_to(url, why, request):
+def _send_to(request, url, *, why):
     """Whoever has just sent a form first reads that it wasn't saved, and can copy what they typed."""
     if request.method == "POST":
         page = {"url": url, "why": why, "typed": what_was_typed(request)}

@@ -14,7 +14,7 @@ from clusters.models import (
     Transfer,
 )
 from clusters.permissions.guard import requires
-from clusters.permissions.table import Job, Permission
+from clusters.permissions.table import Permission
 from clusters.reorganisations import actions
 from clusters.reorganisations.division import Division
 from clusters.transfers import actions as transfers
@@ -69,9 +69,6 @@ def reorganisation(request, plan):
         refusal = f"Waiting for {listed([str(part.authority) for part in waiting])} to agree."
     elif not refusal and plan.asked_at:
         refusal = f"Everyone has agreed. It takes effect at midnight, as {dates.day(plan.takes_effect_on)} begins."
-    officers = (
-        Post.objects.current().accepted().filter(authority__in=[part.authority for part in waiting], job=Job.OFFICER)
-    )
     return form_page(
         request,
         None,
@@ -80,7 +77,7 @@ def reorganisation(request, plan):
         about="home/reorganising/_plan.html",
         plan=plan,
         division=division,
-        with_officers=set(officers.values_list("authority", flat=True)),
+        with_officers=members.with_officers([part.authority for part in waiting]),
         also=[] if plan.why_closed else _what_else_moves(division),
         happens=[] if refusal else ["The governance officers of each council are asked to check and agree"],
         refusal=refusal,
@@ -110,10 +107,7 @@ def _what_else_moves(division):
     found = []
     if open_ones:
         found.append(("Open requests and invitations to join groups", f"{open_ones}, each with its school or cluster"))
-    lapsing = (
-        "Those from your council stop working unless they’re accepted by then. The new council can send them again"
-    )
-    found.append(("Invitations to roles", lapsing))
+    found.append(("Invitations to roles", "Your council’s unanswered ones stop working. The new one can resend them"))
     if years:
         named = listed([f"{year}/{(year + 1) % 100:02}" for year in years])
         found.append(("Term dates", f"Those of {named} still apply, unless the new council has its own"))
