@@ -194,7 +194,7 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
     }
 
     def is_open_for_signup(self, request, sociallogin):
-        """No: people come by invitation only. The log says why this account is nobody's, and the page what to do."""
+        """No: people come by invitation only. Log why the account was refused, and show what to do."""
         address, has_another = organisations.address_of(sociallogin), False
         if not address:
             why = "the organisation doesn't vouch for the address"

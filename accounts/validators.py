@@ -29,5 +29,5 @@ class StolenPasswordValidator(CommonPasswordValidator):
             raise ValidationError(self.get_error_message())
 
     def get_error_message(self):
-        """Also for Django's own list of common passwords."""
+        """Django also uses this for passwords on its own list."""
         return "This password is easy to guess. Try three random words"

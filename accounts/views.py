@@ -51,7 +51,7 @@ def _say_if_too_late(request, response):
 
 @signed_in
 def set_up_app(request):
-    """Set up an authenticator app with allauth. Once that's done, Back or a second press would offer to turn it off."""
+    """Set up an authenticator app with allauth, which would offer to turn it off after Back or a second press."""
     return redirect("mfa_index") if "totp" in request.user.second_steps() else activate_totp(request)
 
 

@@ -35,7 +35,6 @@ AT_MOST = timedelta(days=3 * 365)
 HAS_CHANGED = (
     "The plan has changed since you opened this page, or an agreement was taken back. Check it again, then agree."
 )
-TOO_LATE = "The day of the plan has come, so it’s too late to take the agreement back."
 
 
 @transaction.atomic
@@ -177,8 +176,8 @@ def take_back(part, *, reason, by):
     """Take back the authority's agreement, so that nothing moves, and say why. Raises ValidationError once the
     plan is over or its day has come."""
     plan = _locked(part.reorganisation)
-    if plan.has_come:
-        raise ValidationError(TOO_LATE)
+    if plan.why_agreements_stand:
+        raise ValidationError(plan.why_agreements_stand)
     if not plan.parts.of_others().filter(pk=part.pk).exclude(agreed_at=None).update(agreed_at=None, agreed_by=None):
         return  # a second press, or a change has asked them again
     plan.asked_at = timezone.now()  # it's asked again, so nobody can agree on a page that they opened before

@@ -43,8 +43,8 @@ class Division:
 
     @property
     def where_groups_go(self):
-        """{group: its part}."""
-        return {group: part for part in self.parts for group in part.its_groups}
+        """{id of a group: its part}."""
+        return {group.pk: part for part in self.parts for group in part.its_groups}
 
     def _chosen(self, table, column):
         """{id of a school or group: the part that the plan names for it}."""
@@ -101,7 +101,7 @@ class Division:
 
     def _move_partners(self):
         """Each partner goes to the part that takes most of its open groups. In a tie it stays with the rest."""
-        part_of = {group.pk: part for part in self.parts for group in part.its_groups}
+        part_of = self.where_groups_go
         members, numbers = Membership.objects.not_ended().filter(group__closed_at=None), defaultdict(Counter)
         members = members.exclude(school__kind=School.Kind.COUNCIL)  # a council's own teams stay with the rest of it
         members = members.filter(school__in=self._rest.its_partners, group__authority=self.plan.authority_id)

@@ -95,6 +95,12 @@ class Reorganisation(models.Model):
             return f"This took effect on {dates.day(self.done_at)}."
         return f"This plan was withdrawn on {dates.day(self.withdrawn_at)}." if self.withdrawn_at else ""
 
+    @property
+    def why_agreements_stand(self):
+        """Why a council can't take its agreement back any more; empty while it can."""
+        too_late = "The day of the plan has come, so it’s too late to take the agreement back."
+        return self.why_closed or (too_late if self.has_come else "")
+
 
 class ReorganisationPartQuerySet(ScopedQuerySet):
     def for_guard(self):

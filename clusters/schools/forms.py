@@ -81,9 +81,9 @@ class FindForm(forms.Form):
 
 
 class AreaForm(forms.Form):
-    """Which authority's area a page shows: the one asked for, else the person's own, else the first of a few that no
-    reorganisation added. Where the portal serves more, people choose. `ended` is the one asked for, if it was
-    reorganised."""
+    """Which authority's area a page shows: the one asked for, else the person's own, else the first of a few. Those
+    that a reorganisation added come last. Where the portal serves more, people choose. `ended` is the one asked for, if
+    it was reorganised."""
 
     authority = forms.ChoiceField(label="Local authority")
 

@@ -286,10 +286,8 @@ def reorganisation_part(request, part):
 def take_back_agreement(request, part):
     """Say that the council no longer agrees to what it takes over."""
     plan = part.reorganisation
-    refusal = plan.why_closed
-    if not refusal and plan.has_come:
-        refusal = actions.TOO_LATE
-    elif not refusal and not part.agreed_at:
+    refusal = plan.why_agreements_stand
+    if not refusal and not part.agreed_at:
         refusal = f"{part.authority} hasn’t agreed to the plan as it is now."
     return form_page(
         request,

@@ -33,7 +33,8 @@ def agree(share, *, by):
     QuestionedInvoice.objects.filter(invoice=share.invoice, school=share.school).update(ends_at=timezone.now())
     _record(f"agreed {possessive(share.school)} share of “{share.invoice}”", share, by=by)
     is_last = share.invoice in SharedInvoice.objects.filter(pk=share.invoice_id).ready_to_issue()
-    vat_is_new = is_last and who_pays_more_than_asked(share.invoice.shares.by_member(), new_recharges(share.invoice))
+    shares = share.invoice.shares.by_member()
+    vat_is_new = is_last and who_pays_more_than_asked(shares, new_recharges(share.invoice, shares))
     emails.agreed(share, is_last=is_last, vat_is_new=vat_is_new, by=by)
     return share
 

@@ -112,7 +112,7 @@ def depending_on(session):
 
 
 def _room_beside(session):
-    others = session.course.sessions.open().exclude(pk=session.pk)
+    others = session.course.sessions.open().other_than(session)
     return sum(each.room_left for each in others.with_taken())
 
 
@@ -125,7 +125,7 @@ def _free_if_replaced(session):
         return None
     undecided = course.places.held().without_session()
     # Also those that are over: a school that stayed away from one with room had its chance.
-    others = course.sessions.not_cancelled().filter(starts_at__gt=cancelled_at).exclude(pk=session.pk)
+    others = course.sessions.not_cancelled().filter(starts_at__gt=cancelled_at).other_than(session)
     if sum(each.room_left for each in others.with_taken()) >= undecided.count():
         return None
     undecided.keep_free_until(last_day_to_cancel(course))

@@ -34,6 +34,9 @@ class SessionQuerySet(ScopedQuerySet):
         """With `taken`, the number of places in it."""
         return self.annotate(taken=Count("places"))
 
+    def other_than(self, session):
+        return self.exclude(pk=session.pk)
+
     def not_cancelled(self):
         return self.filter(cancelled_at__isnull=True)
 

@@ -67,7 +67,7 @@ def _check(session, *, before=None):
     warnings = [*closures.warnings(schools, first, last) for first, last in days]
     title = "Check the date" if warnings else "Check the places"
     if before and before.taken <= session.capacity < before.capacity:  # fewer than are taken is refused
-        warnings += too_little_room(course, [session, *course.sessions.not_cancelled().exclude(pk=session.pk)])
+        warnings += too_little_room(course, [session, *course.sessions.not_cancelled().other_than(session)])
     return warnings and {"title": title, "lead": f"{session}.", "warnings": warnings}
 
 

@@ -99,7 +99,7 @@ def test_a_form_sent_too_early_shows_what_was_typed_and_leads_back(client, offic
     assert client.session[WANTED] == (wanted or came_from)
 
 
-def test_so_does_one_from_a_session_that_has_not_used_the_app(sign_in, officer, secret):
+def test_a_form_from_a_session_that_has_not_used_the_app_shows_what_was_typed(sign_in, officer, secret):
     sent = text(sign_in(officer).post(OFFICERS_PAGE, {"reply": "It was the second quote"}))
 
     assert "It was the second quote" in sent

@@ -45,10 +45,8 @@ def test_the_councils_page_leads_to_a_plan_once_it_was_asked(cast, sign_in, tomo
 
 
 def test_both_sides_know_that_a_plan_waits_for_a_new_councils_officer(cast, sign_in, tomorrow):
-    plan, new = (
-        actions.plan(cast.ashworth, takes_effect_on=tomorrow, by=cast.officer),
-        LocalAuthority(name="East", code="991"),
-    )
+    plan = actions.plan(cast.ashworth, takes_effect_on=tomorrow, by=cast.officer)
+    new = LocalAuthority(name="East", code="991")
     actions.give(plan, new, takes_rest=True, officer=("Officer, East", "officer@991.example"), by=cast.officer)
     planner, nobody = sign_in(cast.officer), "No governance officer has signed up for East yet"
 
@@ -218,7 +216,7 @@ def test_the_new_officer_is_told_which_invitations_have_stopped_working(cast, pl
     assert "Staying Manager" not in said
 
 
-def test_so_does_an_officers_offer_to_take_over_from_an_organiser(cast, emails_to):
+def test_the_new_officer_is_told_of_a_handover_that_has_stopped_working(cast, emails_to):
     agreed(cast.ashworth, cast.officer, cast.elsewhere, cast.outsider, takes_rest=True)
     hand_over(cast.cluster.posts.get(user=cast.organiser), cast.member, by=cast.officer)
 
