@@ -73,9 +73,9 @@ def save(request, *, lines, partners=(), sends=False, is_urgent=False, seen=None
             emails.vote_again(request, [vote.person_id for vote in votes], by=by)
         votes.delete()
     if sends and is_new:
-        _tell("sent", request, by=by)
+        _tell("sent", request, partners=partners, by=by)
     elif not is_new and request.asked_pence != before.asked_pence:
-        _tell("changed", request, by=by)
+        _tell("changed", request, partners=partners, by=by)
         named = set(partners)
     if request.is_urgent and not was_urgent:
         emails.urgent(request, by=by)
@@ -143,12 +143,12 @@ def _choose_round(request, *, is_urgent):
     request.sent_at = request.sent_at or timezone.now()
 
 
-def _tell(verb, request, *, by):
+def _tell(verb, request, *, partners, by):
     """History doesn't repeat what the school wrote: it can't be removed there."""
     group = request.budget.group
     for place in ({"group": group}, {"school": request.school}):
         history.record(f"{verb} a request: {request.asks}", by=by, about=request, **place)
-    emails.asked(request, by=by)
+    emails.asked(request, partners, by=by)
 
 
 @transaction.atomic

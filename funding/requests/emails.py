@@ -7,9 +7,10 @@ from funding.panel.seats import who_awards_reserve
 from outbox import actions as outbox
 
 
-def asked(request, *, by):
-    """Whoever runs the budget reads of it tomorrow."""
-    outbox.tell(request.asks, to=who_runs(request.budget), about=request.budget, by=by)
+def asked(request, partners, *, by):
+    """Whoever runs the budget reads of it tomorrow. `named` tells those who lead one of its `partners`."""
+    to = set(who_runs(request.budget)) - set(members.budget_holders(partners) if partners else ())
+    outbox.tell(request.asks, to=to, about=request.budget, by=by)
 
 
 def urgent(request, *, by):

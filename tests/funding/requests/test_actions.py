@@ -40,7 +40,7 @@ def test_a_school_that_another_one_names_hears_of_it(money, cast, told):
 
     news = "Moss Bank and Brook Lane ask for £1,000.00"
     objects = f"{news}. If your school doesn’t take part in that, tell the group’s organisers"
-    assert sorted(told()[cast.organiser.email]) == [news, objects]
+    assert told()[cast.organiser.email] == [objects]  # once, though they also run the budget
 
 
 def test_only_a_project_has_other_schools(money, cast):
