@@ -13,7 +13,7 @@ from allauth.mfa.adapter import DefaultMFAAdapter
 from allauth.mfa.stages import AuthenticateStage
 from allauth.mfa.utils import is_mfa_enabled
 from allauth.socialaccount.adapter import DefaultSocialAccountAdapter
-from allauth.socialaccount.providers.base import AuthProcess
+from allauth.socialaccount.providers.base import AuthError, AuthProcess
 from django.conf import settings
 from django.contrib import messages
 from django.core.exceptions import ValidationError
@@ -219,10 +219,16 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
             raise ImmediateHttpResponse(redirect(confirm))
 
     def on_authentication_error(self, request, provider, error=None, exception=None, extra_context=None):
-        """Log why, such as "invalid_client" for a secret that has run out. Codes only: the rest may name someone."""
+        """Log why, such as "invalid_client" for a secret that has run out. Codes only: the rest may name someone.
+        Then offer another way to the page that the person wanted."""
         codes = ERROR_CODES.findall(f"{request.GET.get('error_description', '')} {exception}")
         why = " ".join([type(exception).__name__ if exception else str(error), *dict.fromkeys(codes[:5])])
         logger.warning("Signing in at an organisation failed: %s", why)
+        wanted = (extra_context or {}).get("state", {}).get("next") or request.GET.get("next")
+        page = {"sign_in": reverse("account_login", query={"next": wanted} if wanted else None)}
+        if error == AuthError.CANCELLED:
+            raise ImmediateHttpResponse(render(request, "socialaccount/login_cancelled.html", page))
+        raise ImmediateHttpResponse(render(request, "socialaccount/authentication_error.html", page, status=401))
 
     def authenticate_by_email(self, sociallogin):
         """(person, address) when someone signs in like this for the first time, or None. Someone who was invited has
@@ -248,14 +254,20 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
 
 
 class SecondStep(AuthenticateStage):
-    """Asks for the second factor while someone signs in, unless their organisation has just done so."""
+    """Asks for the second factor while someone signs in, unless their organisation has just done so.
+
+    That counts only for an account that is connected: a new one may belong to whoever inherited the address."""
 
     def handle(self):
         """(response, whether to go on), as allauth wants it."""
         sociallogin = (self.login.signal_kwargs or {}).get("sociallogin")
-        if sociallogin and organisations.has_confirmed_two_steps(sociallogin):
+        is_confirmed = sociallogin and organisations.has_confirmed_two_steps(sociallogin)
+        if is_confirmed and sociallogin.account.pk:
             return None, True
-        return super().handle()
+        response, goes_on = super().handle()
+        if response and is_confirmed:
+            messages.info(self.request, "You only need to do this once, to connect your organisation’s account.")
+        return response, goes_on
 
     def is_resumable(self, request):
         """Not once support has turned it off: this step and the sign-in page would lead to each other for ever."""

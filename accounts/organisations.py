@@ -42,6 +42,16 @@ def has_connected(address):
     return theirs.filter(provider__in=_providers()).exists()
 
 
+def is_first_account_of(user, sociallogin):
+    """Whether the account has the address of `user`, is nobody's yet, and they have connected no other."""
+    account = sociallogin.account
+    return (
+        User.objects.normalize_email(address_of(sociallogin)) == user.email
+        and not has_connected(user.email)
+        and not SocialAccount.objects.filter(provider=account.provider, uid=account.uid).exists()
+    )
+
+
 def _providers():
     return [organisation["provider_id"] for organisation in settings.ORGANISATIONS]
 

@@ -27,6 +27,14 @@ def trust_second_factor_of_organisation(sender, *, request, user, sociallogin=No
     request.session[TWO_STEP_CONFIRMED] = bool(sociallogin) and organisations.has_confirmed_two_steps(sociallogin)
 
 
+@receiver(user_logged_in)
+def connect_first_account(sender, *, request, user, sociallogin=None, **kwargs):
+    """Connect the organisation's account with which someone has signed in for the first time. allauth's own setting
+    for this would do it before their second step, even if they then fail it."""
+    if sociallogin and not sociallogin.account.pk and organisations.is_first_account_of(user, sociallogin):
+        sociallogin.connect(request, user)
+
+
 @receiver(user_logged_out)
 def refuse_earlier_forms(sender, *, request, **kwargs):
     """Change the CSRF token, so that a form from the browser's history can't be sent again to show what was typed.

@@ -348,7 +348,6 @@ MFA_TOTP_ISSUER = PORTAL_NAME
 # The code before and the one after count too: the clocks of phones are not exact.
 MFA_TOTP_TOLERANCE = 1
 SOCIALACCOUNT_ADAPTER = "accounts.adapter.SocialAccountAdapter"
-SOCIALACCOUNT_EMAIL_AUTHENTICATION_AUTO_CONNECT = True
 SOCIALACCOUNT_FORMS = {"disconnect": "accounts.forms.DisconnectForm"}
 # Organisations whose accounts people sign in with, through OpenID Connect. deploy/sign-in.md explains the settings.
 ORGANISATIONS = [

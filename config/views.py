@@ -20,7 +20,7 @@ from config import health, notices
 from partnerships.models import Story
 from training.models import Event
 
-CODE_PAGES = {"mfa_authenticate", "account_confirm_login_code"}
+SIGN_IN_STEPS = {"mfa_authenticate", "account_confirm_login_code", "openid_connect_login"}
 
 SITEMAPS = {
     "groups": GenericSitemap({"queryset": Group.objects.active().order_by("pk")}),
@@ -44,7 +44,7 @@ def csrf_failure(request, reason=""):
         if not is_from_another_site(request):
             rotate_token(request)
         return redirect("home")
-    if request.user.is_authenticated and request.resolver_match.url_name in CODE_PAGES:
+    if request.user.is_authenticated and request.resolver_match.url_name in SIGN_IN_STEPS:
         messages.info(request, f"You’re already signed in as {request.user}.")  # in another tab
         return redirect("home")
     typed, typed_by = what_was_typed(request), request.POST.get("typed_by")

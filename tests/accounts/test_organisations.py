@@ -20,6 +20,7 @@ from accounts import actions as accounts
 from accounts.models import User
 from clusters.people import actions as people
 from clusters.permissions.table import Job
+from outbox.models import Email
 from tests import factories
 from tests.accounts.test_signing_in import code_in_the_email
 from tests.clusters.permissions.test_two_step import code
@@ -36,9 +37,9 @@ def press(client, page="/account/login/", sub="17"):
     return go_there_and_back(client, address, sub)
 
 
-def go_there_and_back(client, address, sub="17"):
+def go_there_and_back(client, address, sub="17", **answer):
     there = client.post(address).context["redirect_to"]
-    back = requests.post(there, data={"sub": sub}, allow_redirects=False, timeout=10).headers["Location"]
+    back = requests.post(there, data={"sub": sub, **answer}, allow_redirects=False, timeout=10).headers["Location"]
     return client.get(back.removeprefix("http://testserver"), follow=True)
 
 
@@ -157,6 +158,7 @@ def test_the_second_factor_of_the_organisation_counts(client, cast, provider, se
     cast.officer.save()
     if has_own:
         Authenticator.objects.create(user=cast.officer, type=Authenticator.Type.TOTP, data={"secret": "x"})
+        SocialAccount.objects.create(user=cast.officer, provider="council", uid="17")
     provider(email=cast.officer.email, amr=amr, **VOUCHED_FOR)
 
     response = press(client)
@@ -226,7 +228,9 @@ def test_whoever_cannot_reach_their_organisation_is_told_to_sign_in_another_way(
     provider()
     settings.ORGANISATIONS[0]["settings"]["server_url"] = f"http://localhost:{free_port()}"
 
-    assert "Sign in another way" in text(client.post("/account/oidc/council/login/", follow=True))
+    page = client.post("/account/oidc/council/login/?next=/meetings/", follow=True)
+
+    assert '<a href="/account/login/?next=%2Fmeetings%2F">Sign in another way' in page.text
 
 
 def test_the_log_says_that_the_client_secret_has_run_out(client, head, provider, monkeypatch, caplog):
@@ -264,9 +268,9 @@ def test_a_stolen_password_does_not_replace_the_second_factor_of_an_organisation
 def test_a_password_is_not_set_at_a_computer_that_was_left(client, head, provider):
     head.set_unusable_password()
     head.save()
-    TOTP.activate(head, generate_totp_secret())
     provider(email=head.email, amr=["mfa"], **VOUCHED_FOR)
     press(client)
+    TOTP.activate(head, generate_totp_secret())
 
     with time_machine.travel(timezone.now() + timedelta(minutes=45)):
         assert client.get("/account/password/set/").url.startswith("/account/2fa/reauthenticate/")
@@ -474,3 +478,65 @@ def test_a_failure_at_the_organisation_does_not_ask_someone_who_is_signed_in_to_
 
     assert "You’re still signed in" in text(browser.get("/account/oidc/council/login/callback/?code=1&state=2"))
     assert "Go to your account" in text(browser.get(reverse("socialaccount_login_cancelled")))
+
+
+@pytest.mark.parametrize("amr", [["mfa"], ["pwd"]])
+def test_a_successors_account_does_not_go_round_the_app_of_someone_who_has_connected_none(client, head, provider, amr):
+    TOTP.activate(head, generate_totp_secret())
+    provider(email=head.email, amr=amr, **VOUCHED_FOR)
+
+    for _ in range(2):
+        assert press(browser := Client()).request["PATH_INFO"] == "/account/2fa/authenticate/"
+        assert browser.get("/account/settings/").status_code == 302
+    assert not SocialAccount.objects.exists()
+
+
+def test_someone_with_an_app_uses_it_once_and_then_their_organisations_second_factor(
+    client, head, provider, no_earlier_attempts
+):
+    TOTP.activate(head, secret := generate_totp_secret())
+    provider(email=head.email, amr=["mfa"], **VOUCHED_FOR)
+    assert "You only need to do this once" in words(press(client))
+
+    client.post("/account/2fa/authenticate/", {"code": code(secret)})
+
+    assert SocialAccount.objects.get().user == head
+    assert press(Client()).context["user"] == head
+    assert "support can disconnect it" in Email.objects.get(address=head.email).body
+
+
+@pytest.mark.parametrize("meanwhile", ["connected", "connected to someone else", "new address"])
+def test_an_account_is_not_connected_if_things_changed_during_the_second_step(
+    client, head, provider, no_earlier_attempts, meanwhile
+):
+    TOTP.activate(head, secret := generate_totp_secret())
+    provider(email=head.email, amr=["mfa"], **VOUCHED_FOR)
+    press(client)
+    if meanwhile == "connected":
+        SocialAccount.objects.create(user=head, provider="council", uid="5")
+    elif meanwhile == "connected to someone else":
+        SocialAccount.objects.create(
+            user=User.objects.create_user("other@school.example"), provider="council", uid="17"
+        )
+    else:
+        User.objects.update(email="renamed@mossbank.example")
+
+    assert client.post("/account/2fa/authenticate/", {"code": code(secret)}).status_code == 302
+    assert not SocialAccount.objects.filter(user=head, uid="17").exists()
+
+
+def test_whoever_cancels_at_their_organisation_still_gets_to_the_page_they_wanted(client, db, provider):
+    provider()
+
+    page = go_there_and_back(client, "/account/oidc/council/login/?next=/meetings/", action="deny")
+
+    assert "You didn’t sign in" in text(page)
+    assert 'href="/account/login/?next=%2Fmeetings%2F"' in page.text
+
+
+def test_the_organisations_button_in_a_second_tab_says_who_is_signed_in(head, provider):
+    provider()
+    browser = Client(enforce_csrf_checks=True)
+    browser.force_login(head)
+
+    assert "You’re already signed in" in words(browser.post("/account/oidc/council/login/", follow=True))
