@@ -8,9 +8,10 @@ from clusters import actions
 from clusters.governors import actions as governors
 from clusters.interests import actions as interests
 from clusters.joining import actions as joining
-from clusters.models import Declaration, ImportRun, LocalAuthority, Membership, Post, School
+from clusters.models import Declaration, ImportRun, LocalAuthority, Membership, Post, Reorganisation, School
 from clusters.register import actions as register
 from clusters.register import fetching
+from clusters.reorganisations import actions as reorganisations
 from clusters.schools import actions as schools
 from clusters.successions import actions as successions
 from common import tasks
@@ -86,3 +87,9 @@ def relink_news_of_leavers(after=0):
     """Change the links of waiting news for the people of schools whose last day in a group was yesterday."""
     ended = Membership.objects.ending_today().select_related("group", "school")
     tasks.in_batches(ended, actions.relink_news, task=relink_news_of_leavers, after=after)
+
+
+@shared_task(expires=3600)
+def tell_of_missed_reorganisations():
+    """Tell councils that a plan's day has come and nothing has moved."""
+    tasks.for_each(Reorganisation.objects.just_missed().for_guard(), reorganisations.tell_that_nothing_moved)

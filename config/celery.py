@@ -23,6 +23,7 @@ app.conf.beat_schedule = {
     "clusters-invited": {"task": "clusters.tasks.remind_invited", "schedule": 3600},
     "clusters-leavers": {"task": "clusters.tasks.relink_news_of_leavers", "schedule": 3600},
     "clusters-namesakes": {"task": "clusters.tasks.tell_namesakes_apart", "schedule": 300},
+    "clusters-plans": {"task": "clusters.tasks.tell_of_missed_reorganisations", "schedule": 3600},
     "clusters-register": {"task": "clusters.tasks.sweep", "schedule": 60},
     "clusters-register-fetched": {"task": "clusters.tasks.read_fetched", "schedule": 60},
     "clusters-register-update": {"task": "clusters.tasks.update_register", "schedule": 21600},

@@ -80,9 +80,9 @@ class BudgetQuerySet(ScopedQuerySet):
     def not_ended(self):
         return self.filter(last_day__gte=timezone.localdate())
 
-    def paid_by_council_on(self, day):
-        """Those of open groups that haven't ended by `day`, and whose money no school holds."""
-        return self.filter(holder=None, last_day__gte=day, group__closed_at=None)
+    def paid_by_council(self):
+        """Those whose money no school holds."""
+        return self.filter(holder=None)
 
     def without_panel(self, groups):
         """Those of open `groups` for which no panel is planned, though they hold more than a reserve."""

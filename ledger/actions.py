@@ -200,7 +200,7 @@ def ask(invoice, *, by, answer_by=None):
 
 
 @transaction.atomic
-def issue(invoice, *, by, posting_on=None, is_automatic=False):
+def issue(invoice, *, by, posting_on=None, used_on=None, is_automatic=False):
     """Issue the recharges: make `invoice` final on the day `posting_on` (today), with who owes whom; tell the schools.
 
     Raises ValidationError if `why_not_issued` says so, if someone would have to pay who wasn't asked, and if `by`
@@ -208,7 +208,7 @@ def issue(invoice, *, by, posting_on=None, is_automatic=False):
     """
     invoice = SharedInvoice.objects.locked(invoice)
     shares = list(invoice.shares.with_answers())
-    recharges = new_recharges(invoice, shares)
+    recharges = new_recharges(invoice, shares, used_on=used_on)
     silent = [share.school for share in shares if share.needs_agreement and not share.answer]
     # Two invoices at once count towards one limit.
     lock_parties(invoice, [*silent, *(recharge.creditor for recharge in recharges)])
@@ -229,10 +229,10 @@ def issue(invoice, *, by, posting_on=None, is_automatic=False):
 
 
 @transaction.atomic
-def issue_agreed(invoice, *, parts, payers, agreed_by, by):
+def issue_agreed(invoice, *, parts, payers, agreed_by, used_on=None, by):
     """Save the new `invoice` like `draft`, and issue its recharges at once: the schools have agreed each of its `items`
     before. `agreed_by` is {school that pays: who agreed for it}. What was used is owed, even if the group has closed
-    since."""
+    since, and by the route that applied on the day `used_on`."""
     invoice.group = Group.objects.locked().get(pk=invoice.group_id)
     invoice, now = save_new(invoice, parts, payers, by=by, is_automatic=True), timezone.now()
     shares = invoice.shares.needing_agreement().by_member()
@@ -241,7 +241,7 @@ def issue_agreed(invoice, *, parts, payers, agreed_by, by):
     )
     for share in shares:
         _record(f"agreed {possessive(share.school)} share of “{invoice}”", invoice, by=agreed_by[share.school])
-    return issue(invoice, by=by, is_automatic=True)
+    return issue(invoice, by=by, used_on=used_on, is_automatic=True)
 
 
 @transaction.atomic

@@ -202,6 +202,14 @@ def withdraw(plan, *, by):
     _record("withdrew the plan for a reorganisation", plan, by=by)
 
 
+@transaction.atomic
+def tell_that_nothing_moved(plan):
+    """Tell every council in `plan`, once, that its day came without everyone's agreement."""
+    _lock(plan.authority)
+    if plan := Reorganisation.objects.just_missed().for_guard().filter(pk=plan.pk).first():
+        emails.missed(plan)
+
+
 def _lock(authority):
     LocalAuthority.objects.select_for_update(no_key=True).get(pk=authority.pk)
 
@@ -312,7 +320,7 @@ def _move(part, authority):
     # Two councils may both list one college.
     numbers = part.authority.schools.values("register_number")
     moving.partners().filter(register_number__in=numbers).update(register_number="")
-    moving.update(authority=part.authority)
+    moving.move_to(part.authority)
     text = f"moved it from {authority} to {part.authority}, because councils were reorganised"
     history.record_each(text, schools=members_, groups=part.its_groups, about=part)
 

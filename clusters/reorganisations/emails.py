@@ -6,9 +6,12 @@ from outbox import actions as outbox
 
 
 def asked(part, *, by):
-    """The officers of the authority that takes something over are asked to agree, or to agree again."""
+    """The officers of the authority that takes something over are asked to agree, or to agree again. Once the day has
+    come they can't, so they're asked when there is another."""
     if part.agreed_at:
         _no_longer_agreed(part)
+    if part.reorganisation.has_come:
+        return
     to = members.officers_of(part.authority)
     outbox.send("clusters/reorganisations/emails/asked", to=to, about=part, by=by, part=part, plan=part.reorganisation)
 
@@ -45,6 +48,16 @@ def _tell(rows, line, plan, *, by):
     for row in rows:
         to = members.officers_of(row.authority)
         outbox.tell(line, to=to, about=row, must_act=True, day=plan.takes_effect_on, by=by)
+
+
+def missed(plan):
+    """The officers of every council in `plan` hear, once for each day that was planned, that nothing has moved."""
+    told = set()
+    for row in [plan, *plan.parts.of_others().for_guard()]:
+        to = set(members.officers_of(row.authority)) - told
+        said = {"plan": plan, "url": row.get_absolute_url(), "is_planner": row == plan}
+        outbox.send("clusters/reorganisations/emails/missed", to=to, about=row, once=f"{plan.takes_effect_on}", **said)
+        told |= to
 
 
 def done(part, *, officers, to_invite):

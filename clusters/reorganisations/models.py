@@ -37,6 +37,12 @@ class ReorganisationQuerySet(ScopedQuerySet):
         day = Q(asked_at__isnull=False, takes_effect_on__lte=timezone.localdate())
         return self.open().filter(day, ~_waits_for_a_council())
 
+    def just_missed(self):
+        """Those whose day came within the last week, and that couldn't take effect though the others were asked."""
+        today = timezone.localdate()
+        days = Q(asked_at__isnull=False, takes_effect_on__range=(today - timedelta(weeks=1), today))
+        return self.open().filter(days, _waits_for_a_council())
+
     def held_up(self):
         """Those whose day is near or over, and that can't take effect as things stand."""
         near = self.open().filter(takes_effect_on__lte=timezone.localdate() + NEAR)
@@ -87,6 +93,10 @@ class Reorganisation(models.Model):
     def has_come(self):
         """Whether its day is today or over."""
         return self.takes_effect_on <= timezone.localdate()
+
+    def is_due(self):
+        """Whether it takes effect any moment now. One query."""
+        return Reorganisation.objects.due().filter(pk=self.pk).exists()
 
     @property
     def why_closed(self):

@@ -91,6 +91,12 @@ class SchoolQuerySet(ScopedQuerySet):
         links = apps.get_model("clusters", "Succession").objects.filter(predecessor=OuterRef("pk"))
         return self.exclude(Exists(links.replacing())).exclude(status=School.Status.CLOSED)
 
+    def move_to(self, authority, **values):
+        """Give them to `authority` from today. What they used before is charged as in the one that they leave."""
+        return self.update(
+            authority=authority, former_authority=F("authority"), moved_on=timezone.localdate(), **values
+        )
+
     def gone(self):
         """Those that were last open on their `closes_on`. The register can be months late, so a confirmed successor
         counts too; a proposal alone doesn't."""
@@ -255,6 +261,10 @@ class School(models.Model):
         help_text="Without a URN: its SEED code, DE reference and so on",
     )
     authority = models.ForeignKey("clusters.LocalAuthority", on_delete=models.PROTECT, related_name="schools")
+    former_authority = models.ForeignKey(
+        "clusters.LocalAuthority", models.PROTECT, related_name="+", null=True, editable=False, db_index=False
+    )
+    moved_on = models.DateField(null=True, editable=False, help_text="Its first day in its present authority")
     establishment_number = models.CharField(max_length=4, blank=True)
     name = models.CharField("name in the register", max_length=200)
     local_name = models.CharField("name used locally", max_length=200, blank=True)
@@ -402,6 +412,10 @@ class School(models.Model):
     def dfe_number(self):
         """ "990/2002", by which finance systems know a school; empty for partners. Needs `authority`."""
         return f"{self.authority.code}/{self.establishment_number}" if self.establishment_number else ""
+
+    def authority_id_on(self, day):
+        """Its authority on `day`, as far back as its last move."""
+        return self.former_authority_id if self.moved_on and day < self.moved_on else self.authority_id
 
     @property
     def is_partner(self):

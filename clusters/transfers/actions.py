@@ -36,7 +36,7 @@ def agree(transfer, *, by):
         return False
     _decide(transfer, "agreed_at", by=by)
     # Each council numbers its own schools, so in the new one the old number may be another school's.
-    School.objects.filter(pk=transfer.school_id).update(authority=transfer.to_authority, establishment_number="")
+    School.objects.filter(pk=transfer.school_id).move_to(transfer.to_authority, establishment_number="")
     text = f"agreed that {transfer.school} moves from {transfer.from_authority} to {transfer.to_authority}"
     history.record(text, by=by, school=transfer.school, authority=transfer.to_authority, about=transfer)
     line = f"Its council is now {transfer.to_authority}. It stays in its groups"

@@ -84,6 +84,31 @@ def still_to_send(budget):
     return Recharge.objects.about(label_of(budget)).payable_by_funds_of([budget.group_id]).unrecorded().for_listing()
 
 
+def to_send_by_council(groups):
+    """{group's id: pence} of what `still_to_send` finds for the budgets of `groups` that the council holds."""
+    return _to_send(Budget.objects.filter(group__in=groups).paid_by_council())
+
+
+def paid_by_council(groups):
+    """The ids of those `groups` for whose awards the council holds or owes money, even if the budget has ended."""
+    budgets = Budget.objects.filter(group__in=groups).paid_by_council().with_sums().select_related("group")
+    today, found, ended = timezone.localdate(), set(), []
+    for budget in budgets:
+        if budget.purse().promised or (budget.last_day >= today and not budget.group.is_closed):
+            found.add(budget.group_id)
+        else:
+            ended.append(budget)
+    return found.union(_to_send(ended))
+
+
+def _to_send(budgets):
+    found, groups = Counter(), [budget.group_id for budget in budgets]
+    recharges = Recharge.objects.about(*map(label_of, budgets)).payable_by_funds_of(groups).unrecorded()
+    for recharge in recharges.select_related("invoice"):
+        found[recharge.invoice.group_id] += recharge.unrecorded_pence
+    return found
+
+
 def why_not_paid_by(user, due):
     """Why `user` can't pay the instalments that are `due`; empty if they can."""
     if own := [each.school for each in due if works_at(each.school, user)]:

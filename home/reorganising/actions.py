@@ -11,6 +11,8 @@ from clusters.reorganisations import actions as reorganisations
 from clusters.reorganisations import emails
 from clusters.reorganisations.division import Division
 from clusters.transfers import actions as transfers
+from common.money import pounds
+from funding.payments.actions import to_send_by_council
 from funding.questions import actions as questions
 from meetings.terms import actions as terms
 from outbox import actions as outbox
@@ -36,7 +38,9 @@ def take_effect(plan):
     if division.ends:
         rest = next(part.authority for part in parts if part.takes_rest)
         notices.follow_groups(plan.authority, otherwise=rest)
+    to_send = to_send_by_council([group for part in parts for group in part.its_groups])
     for part in parts:
+        part.to_send = [(group, pounds(to_send[group.pk])) for group in part.its_groups if group.pk in to_send]
         there = set(members.officers_of(part.authority))
         emails.done(part, officers=there, to_invite=_to_invite_again(part, old=plan.authority))
         officers, advisers = officers - there, advisers - there

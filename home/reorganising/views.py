@@ -21,7 +21,7 @@ from clusters.transfers import actions as transfers
 from common import dates
 from common.pages import checksum, form_page
 from common.wording import count, listed
-from funding.models import Budget
+from funding.payments.actions import paid_by_council
 from home.reorganising.actions import agree_transfer, part_that_loses
 from home.reorganising.forms import CouncilForm, DayForm, GroupsForm, TakeBackForm, count_open
 from partnerships.models import Notice
@@ -89,10 +89,8 @@ def reorganisation(request, plan):
 
 def _with_budgets(division):
     """`division`, whose moving parts get `funded_groups`: those whose awards the council pays."""
-    plan = division.plan
-    if not plan.why_closed:
-        budgets = Budget.objects.of_authority(plan.authority).paid_by_council_on(plan.takes_effect_on)
-        funded = set(budgets.values_list("group", flat=True))
+    if not division.plan.why_closed:
+        funded = paid_by_council([group for part in division.moving for group in part.its_groups])
         for part in division.moving:
             part.funded_groups = [group for group in part.its_groups if group.pk in funded]
     return division
@@ -250,12 +248,12 @@ def reorganisation_part(request, part):
     division = _with_budgets(Division(plan)) if plan.asked_at else Division(plan)
     day, authority = dates.day(plan.takes_effect_on), part.authority
     refusal = plan.why_closed
-    if not refusal and part.agreed_at:
+    if not refusal and plan.asked_at and plan.has_come and not plan.is_due():
+        refusal = f"Not everyone agreed in time, so nothing has moved. {plan.planned_by} can choose another day."
+    elif not refusal and part.agreed_at:
         refusal = f"It takes effect on {day} if all agree."
     elif not refusal and not plan.asked_at:
         refusal = f"{plan.planned_by} is still planning this. You’ll be asked to agree once it’s ready."
-    elif not refusal and plan.has_come:
-        refusal = f"The day has passed. {plan.planned_by} can choose another one."
     seen = plan.asked_at.isoformat() if plan.asked_at else ""
     happens = [
         f"From {day} the governance officers of {authority} look after all this",

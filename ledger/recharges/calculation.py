@@ -17,9 +17,10 @@ FUND = (2, 0)
 """The fund's place, after schools and partners."""
 
 
-def new_recharges(invoice, shares=None, paid=None):
+def new_recharges(invoice, shares=None, paid=None, *, used_on=None):
     """The Recharges, not saved yet, that issuing `invoice` makes, by default with the shares and payers that are saved.
-    For a correction, they are the difference between what is owed with it and without it."""
+    For a correction, they are the difference between what is owed with it and without it. For what was `used_on` an
+    earlier day, the schools' councils on that day decide the route."""
     shares = list(invoice.shares.by_member() if shares is None else shares)
     paid = list(invoice.paid_lines.by_member() if paid is None else paid)
     shares_before, paid_before = [], []
@@ -36,7 +37,7 @@ def new_recharges(invoice, shares=None, paid=None):
             if pence:
                 owed.setdefault(pair, {"net_pence": 0, "vat_pence": 0})[amount] = pence
     routes = routes_so_far(invoice.corrects) if invoice.corrects_id else {}
-    return [_recharge(invoice, *map(parties.get, pair), owed[pair], routes) for pair in sorted(owed)]
+    return [_recharge(invoice, *map(parties.get, pair), owed[pair], routes, used_on) for pair in sorted(owed)]
 
 
 def routes_so_far(invoice):
@@ -86,22 +87,23 @@ def pair_up(owed, paid):
     return pairs
 
 
-def _recharge(invoice, debtor, creditor, amounts, routes):
+def _recharge(invoice, debtor, creditor, amounts, routes, used_on):
     parties = {f"debtor_{side_of(debtor)}": debtor, f"creditor_{side_of(creditor)}": creditor}
-    route = routes.get((debtor, creditor)) or route_between(debtor, creditor)
+    route = routes.get((debtor, creditor)) or route_between(debtor, creditor, on=used_on)
     recharge = Recharge(invoice=invoice, route=route, **parties, **amounts)
     recharge.left_pence = recharge.payable_pence
     return recharge
 
 
-def route_between(debtor, creditor):
+def route_between(debtor, creditor, *, on=None):
     """Within one authority a journal of the net amount, because the authority reclaims the VAT; otherwise an invoice
-    with VAT. A fund pays no VAT: whoever paid the supplier reclaims it."""
+    with VAT. A fund pays no VAT: whoever paid the supplier reclaims it. `on` is the day whose authorities count."""
     if isinstance(debtor, Fund):
         return Recharge.Route.JOURNAL
-    if is_maintained(debtor) and is_maintained(creditor) and debtor.authority_id == creditor.authority_id:
-        return Recharge.Route.JOURNAL
-    return Recharge.Route.INVOICE
+    if not (is_maintained(debtor) and is_maintained(creditor)):
+        return Recharge.Route.INVOICE
+    councils = {school.authority_id_on(on) if on else school.authority_id for school in (debtor, creditor)}
+    return Recharge.Route.JOURNAL if len(councils) == 1 else Recharge.Route.INVOICE
 
 
 def earlier_of(recharges):

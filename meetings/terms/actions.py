@@ -114,14 +114,8 @@ def copy_terms(authority, *, to):
 
 
 def change_calendar(schools, *, groups=(), old, new):
-    """For `schools` and `groups` that have moved from the authority `old` to `new`: keep the schools' recent holidays
-    as closed days, so that last month's shared staff aren't charged for them, tell their leaders which days to come
-    differ, and tell organisers of meetings that are now in the holidays. The caller opens the transaction."""
-    today = timezone.localdate()
-    holidays = holidays_of([old.pk, new.pk], today - NOT_CHARGED_YET, today)
-    past = {day: why for day, why in holidays[old.pk].items() if day < today and day not in holidays[new.pk]}
-    days = [ClosedDay(school=school, day=day, reason=why) for school in schools for day, why in past.items()]
-    ClosedDay.objects.bulk_create(days, ignore_conflicts=True)
+    """For `schools` and `groups` that have moved from the authority `old` to `new`: tell their leaders which days to
+    come differ, and tell organisers of meetings that are now in the holidays. The caller opens the transaction."""
     closed, opened = changed_days(new.terms.all(), old.terms.all(), back=timedelta())
     if line := _line_about((closed, opened), new):
         outbox.tell(line, to=members.budget_holders(schools), about=new, url=reverse("dates"))

@@ -10,7 +10,7 @@ from itertools import pairwise
 from django.db.models import Q
 from django.utils import timezone
 
-from clusters.models import LocalAuthority
+from clusters.models import LocalAuthority, School
 from common import dates, school_days
 from common.wording import listed
 from meetings.terms.models import ClosedDay, Term
@@ -58,6 +58,19 @@ def by_school(schools, first, last, *, known=None):
     own = ClosedDay.objects.between(first, last).filter(school__in=list(closed))
     for school, day, reason in own.values_list("school", "day", "reason"):
         closed[school].setdefault(day, reason)  # keep the holidays' name, so that they stay in one piece
+    return closed
+
+
+def as_they_were(schools, first, last):
+    """Like `by_school`, but a school that has changed council since `first` has the earlier one's holidays until it
+    moved. Two more queries if one has."""
+    closed = by_school(schools, first, last)
+    if moved := [each for each in schools if each.authority_id_on(first) != each.authority_id]:
+        earlier = [School(pk=each.pk, kind=each.kind, authority_id=each.former_authority_id) for each in moved]
+        before = by_school(earlier, first, last)
+        for school in moved:
+            since = {day: why for day, why in closed[school.pk].items() if day >= school.moved_on}
+            closed[school.pk] = {day: why for day, why in before[school.pk].items() if day < school.moved_on} | since
     return closed
 
 

@@ -353,6 +353,7 @@ def _charge(shared, school, parts, last_day):
         group=shared.group,
         title=f"{shared.job_title}, {last_day:%B %Y}",
         weights_source="the timetable that both schools agreed",
+        used_on=last_day.replace(day=1),
         invoiced_on=last_day,
         cfr_code=CFR_CODES.get(shared.work, ""),
         about=label_of(shared),

@@ -100,7 +100,8 @@ class Total:
     """Not where it pays by journal."""
 
     def add(self, visit, sharing):
-        self.pays_vat = route_between(sharing.school, visit.shared.employer) == Recharge.Route.INVOICE
+        route = route_between(sharing.school, visit.shared.employer, on=visit.day.replace(day=1))  # one for a month
+        self.pays_vat = route == Recharge.Route.INVOICE
         net, vat = visit.parts[sharing.school_id]
         self.visits += 1
         self.hours += visit.time.hours
@@ -126,7 +127,7 @@ def visits(shared, first, last):
     first, last = max(first, shared.starts_on), min(last, shared.last_day)
     times = shared.times
     schools = {time.place for time in times} | {each.school for those in times.values() for each in those}
-    closed = closures.by_school(schools, first, last)
+    closed = closures.as_they_were(schools, first, last)
     for school, last_day in _last_days({*schools, shared.employer}):
         afterwards = dict.fromkeys(school_days.weekdays(max(first, last_day + DAY), last), "closed for good")
         for each in closed if school == shared.employer_id else [school]:

@@ -109,14 +109,15 @@ def side_of(user, row):
 def charge(school):
     """Issue to `school` a recharge from each school whose rooms, things or people it used: one for all that both agreed
     before this month and that is on no recharge yet. Each group's accounts get their own, and so does what ended in
-    an earlier financial year. Nobody is asked again. Return the shared invoices."""
+    an earlier financial year, or before a change of council that adds or removes VAT. Nobody is asked again.
+    Return the shared invoices."""
     uses, year_began = {}, dates.midnight(years(school, _last_month())[0].starts_on)
     for model in (Booking, CoverRequest):
         for row in model.objects.to_charge().filter(school=school).for_charging():
             is_old = row.ends_at <= year_began
-            uses.setdefault((row.lender, row.group, is_old), []).append(row)
-    list(Group.objects.locked().filter(pk__in=[group.pk for _, group, _ in uses]).order_by("pk"))
-    return [_charge(school, lender, rows, is_old=is_old) for (lender, _, is_old), rows in uses.items()]
+            uses.setdefault((row.lender, row.group, is_old, row.is_by_journal), []).append(row)
+    list(Group.objects.locked().filter(pk__in=[group.pk for _, group, *_ in uses]).order_by("pk"))
+    return [_charge(school, lender, rows, is_old=is_old) for (lender, _, is_old, _), rows in uses.items()]
 
 
 def _last_month():
@@ -146,6 +147,7 @@ def _charge(school, lender, rows, *, is_old):
         group=rows[0].group,
         title=f"Cover and bookings, {delivered_on or month:%B %Y}",
         weights_source="what both schools agreed",
+        used_on=rows[0].used_on,
         invoiced_on=month,
         delivered_on=delivered_on,
         cfr_code=codes.pop() if len(codes) == 1 else "",
@@ -157,7 +159,7 @@ def _charge(school, lender, rows, *, is_old):
     return invoice
 
 
-def issue(items, *, to, lender, agreed_by, by, title, **said):
+def issue(items, *, to, lender, agreed_by, used_on, by, title, **said):
     """Issue to the school `to` one recharge from `lender` for `items`: the text, net_pence and vat_pence of each.
     `agreed_by` is who agreed for which school, and `said` the rest of the shared invoice, which is returned.
 
@@ -168,4 +170,5 @@ def issue(items, *, to, lender, agreed_by, by, title, **said):
     # The group's lists have one for each school that used the same.
     said["title"] = f"{title}, for {to.short_name}"[: SharedInvoice._meta.get_field("title").max_length]
     invoice = SharedInvoice(net_pence=net, vat_pence=vat, split=SharedInvoice.Split.EXACT, items=items, **said)
-    return ledger.issue_agreed(invoice, parts={to: (net, vat)}, payers={lender: (net, vat)}, agreed_by=agreed_by, by=by)
+    parts, payers = {to: (net, vat)}, {lender: (net, vat)}
+    return ledger.issue_agreed(invoice, parts=parts, payers=payers, agreed_by=agreed_by, used_on=used_on, by=by)

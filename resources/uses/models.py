@@ -100,9 +100,14 @@ class Used(Priced):
         return self.to_pay_for(self.used_quantity)
 
     @property
+    def used_on(self):
+        """The day on which it begins; None while none is chosen."""
+        return self.starts_at and dates.in_london(self.starts_at).date()
+
+    @property
     def is_by_journal(self):
         """Whether the school pays without VAT. False while there is no lender. Needs both schools."""
-        return route_between(self.school, self.lender) == Recharge.Route.JOURNAL
+        return route_between(self.school, self.lender, on=self.used_on) == Recharge.Route.JOURNAL
 
     def to_pay_for(self, quantity):
         """ "£24.00 plus £4.80 VAT", or without VAT where the school pays by journal. Needs both schools."""

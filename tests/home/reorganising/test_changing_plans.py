@@ -7,6 +7,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
+from clusters import tasks
 from clusters.models import Group, LocalAuthority, Reorganisation, School, Succession, Transfer
 from clusters.people.actions import decline
 from clusters.reorganisations import actions
@@ -17,7 +18,7 @@ from home.reorganising.actions import take_effect
 from outbox.models import Email, News
 from tests import factories
 from tests.funding.conftest import give_money
-from tests.home.reorganising.conftest import agreed, join, midnight, split
+from tests.home.reorganising.conftest import agree_for, agreed, join, midnight, split
 from tests.pages import press, submit, text, words
 
 
@@ -277,3 +278,32 @@ def test_both_councils_read_who_pays_what_groups_award(cast, sign_in):
     budget.holder = cast.moss_bank
     budget.save()
     assert not any(said in words(sign_in(who).get(row.get_absolute_url())) for who, row in pages)
+
+
+def test_every_council_hears_once_that_nothing_moved(county, tomorrow, sign_in, emails_to):
+    plan = split(county, tomorrow, agreed=False)
+    east, west = plan.parts.of_others().order_by("pk")
+    agreeing, silent = agree_for(east), join(west.authority)
+    tasks.tell_of_missed_reorganisations()  # too early
+    midnight()
+
+    tasks.tell_of_missed_reorganisations()
+    tasks.tell_of_missed_reorganisations()
+
+    for officer in county.officer, agreeing, silent:
+        assert sum("hasn’t taken effect" in email.subject for email in emails_to(officer)) == 1
+    assert "so nothing has moved" in words(sign_in(agreeing).get(east.get_absolute_url()))
+
+
+def test_nobody_is_asked_to_agree_until_there_is_another_day(county, tomorrow, emails_to):
+    plan = split(county, tomorrow, agreed=False)
+    east, west = plan.parts.of_others().order_by("pk")
+    officer = agree_for(east)
+    midnight()
+    before = len(emails_to(officer))
+
+    actions.leave_out(west, by=county.officer)
+    assert len(emails_to(officer)) == before
+
+    actions.plan(county.authority, takes_effect_on=tomorrow, by=county.officer)
+    assert "Please agree" in emails_to(officer)[-1].subject

@@ -83,7 +83,7 @@ def test_a_large_county_takes_as_many_queries_as_a_small_one(db, tomorrow):
             midnight()
         numbers.append(len(captured))
 
-    assert numbers == [81, 81]
+    assert numbers == [80, 80]
 
 
 def test_everything_that_belongs_to_an_authority_is_thought_of():
