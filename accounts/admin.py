@@ -95,9 +95,19 @@ class UserAdmin(SupportAdmin):
                 self.message_user(request, advice, messages.WARNING)
             else:
                 earlier = form.initial["email"]
-                said = {"from_email": earlier, "to_email": obj.email}
+                said = {"from_email": earlier, "to_email": obj.email, "name": obj.name}
                 get_adapter(request).send_notification_mail("account/email/email_corrected", obj, said, email=earlier)
+                self._warn_of_invitations(request, obj, earlier)
         super().save_model(request, obj, form, change)
+
+    def _warn_of_invitations(self, request, user, earlier):
+        """An invitation that was meant for their successor at the `earlier` address stays with this account."""
+        for post in user.posts.offered().for_guard():
+            warning = (
+                f"{post.offered_by} has invited this account to be {post.title}, as “{post.holder}”. "
+                f"If that was meant for whoever gets {earlier} now, ask them to withdraw it and invite them again."
+            )
+            self.message_user(request, warning, messages.WARNING)
 
     @admin.action(description="Close the accounts", permissions=["change"])
     def close_accounts(self, request, chosen):

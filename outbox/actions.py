@@ -16,7 +16,7 @@ from common import replacing, tasks
 from common.wording import cut
 from outbox import rendering
 from outbox.delivery import deliver
-from outbox.models import DISTRUSTED, SUMMARY, Email, Hold, News, Text, Unsubscribed, in_a_month, label_of
+from outbox.models import BAD_ADDRESS, DISTRUSTED, SUMMARY, Email, Hold, News, Text, Unsubscribed, in_a_month, label_of
 from outbox.outgoing import row_of
 
 logger = logging.getLogger(__name__)
@@ -282,5 +282,5 @@ def choose_summary(user_id, *, is_wanted):
 def record_bounce(bounce):
     """Save that the emails which `bounce` names didn't arrive."""
     sent = Email.objects.filter(message_id__in=bounce.message_ids, state=Email.State.SENT)
-    why = DISTRUSTED if bounce.is_distrusted else "The address isn’t accepting emails."
+    why = DISTRUSTED if bounce.is_distrusted else BAD_ADDRESS
     sent.update(state=Email.State.FAILED, last_error=why)

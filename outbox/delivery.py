@@ -27,7 +27,7 @@ from requests import ReadTimeout
 from common.links import absolute, mailbox
 from common.tasks import BATCH_SECONDS, CONNECTING_SECONDS, alone
 from outbox import rendering
-from outbox.models import Email
+from outbox.models import BAD_ADDRESS, Email
 from outbox.tokens import token_for
 
 logger = logging.getLogger(__name__)
@@ -114,13 +114,14 @@ def _put_off(email, error):
         wait = max(TRY_AGAIN, min(TRY_AGAIN * 2**unconfirmed, time_left / 2))  # or it would expire while it waits
         unconfirmed += 1
     has_failed = _is_final(error) or email.attempts >= TRIES or unconfirmed >= UNCONFIRMED_TRIES
+    is_bad_address = isinstance(error, SMTPRecipientsRefused) and _is_final(error)
     if has_failed or email.attempts == 1:
         logger.warning("Email %s was not sent: %s", email.pk, type(error).__name__)
     Email.objects.filter(pk=email.pk, state=Email.State.QUEUED).update(
         state=Email.State.FAILED if has_failed else Email.State.QUEUED,
         next_try_at=timezone.now() + wait,
         unconfirmed_attempts=unconfirmed,
-        last_error=str(error)[:500],
+        last_error=(f"{BAD_ADDRESS} {error}" if is_bad_address else str(error))[:500],
     )
 
 

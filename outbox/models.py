@@ -4,6 +4,7 @@ import uuid
 from datetime import timedelta
 
 from django.conf import settings
+from django.contrib.auth import get_user_model
 from django.db import models
 from django.db.models import Exists, Min, OuterRef, Q, Subquery
 from django.db.models.functions import Coalesce
@@ -17,6 +18,7 @@ __all__ = ["Email", "Hold", "Mobile", "News", "Text", "Unsubscribed", "in_a_mont
 
 TOO_MANY = 5
 DISTRUSTED = "Their mail server doesn’t trust the portal’s emails. Tell your IT team."
+BAD_ADDRESS = "The address isn’t accepting emails."
 SUMMARY = "outbox/emails/summary"
 
 
@@ -33,6 +35,12 @@ class EmailQuerySet(OutgoingQuerySet):
     def failed(self):
         """Those that did not arrive and are still worth sending: the same hasn't gone to a new address since."""
         return self.filter(~_sent_to_new_address(), state=Email.State.FAILED, expires_at__gt=timezone.now())
+
+    def last_to(self, people):
+        """The last one that was sent, or failed, to the present address of each of `people`, who are ids."""
+        own = Email.objects.filter(recipient=OuterRef("pk"), address=OuterRef("email"))
+        last = own.filter(state__in=[Email.State.SENT, Email.State.FAILED]).order_by("-pk").values("pk")[:1]
+        return self.filter(pk__in=get_user_model().objects.filter(pk__in=people).values(last=Subquery(last)))
 
     def delivery(self):
         """{state: how many}, without those that failed and have gone to a new address since."""
@@ -68,6 +76,10 @@ class EmailQuerySet(OutgoingQuerySet):
     def for_listing(self):
         """Newest first, without the texts."""
         return self.select_related("recipient").defer("body", "attachments").order_by("-pk")
+
+    def failed_for_listing(self):
+        """The `failed` ones, newest first, with the texts, which say whether their links still work."""
+        return self.failed().select_related("recipient").defer("attachments").order_by("-pk")
 
 
 class Email(Outgoing):
@@ -128,10 +140,26 @@ class Email(Outgoing):
         return self.last_error == DISTRUSTED
 
     @property
+    def has_bad_address(self):
+        """Whether its address was refused, at once or by a report that came back."""
+        return self.state == self.State.FAILED and self.last_error.startswith(BAD_ADDRESS)
+
+    @property
+    def why_failed(self):
+        """For whoever caused it. Support reads the mail server's own words, in `last_error`."""
+        if self.was_distrusted:
+            return DISTRUSTED
+        return BAD_ADDRESS if self.has_bad_address else "The mail server didn’t take it."
+
+    @property
+    def has_new_address(self):
+        """Whether its reader's address has changed since. Needs `recipient`."""
+        return bool(self.recipient) and self.recipient.email != self.address
+
+    @property
     def has_dead_links(self):
         """Whether it has links that were signed for an address that its reader no longer has. Needs `recipient`."""
-        has_new_address = bool(self.recipient) and self.recipient.email != self.address
-        return has_new_address and rendering.without_secrets(self.body) != self.body
+        return self.has_new_address and rendering.without_secrets(self.body) != self.body
 
     @property
     def can_be_refused(self):

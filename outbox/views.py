@@ -34,9 +34,9 @@ def detail(request, pk):
 @signed_in
 def sent(request):
     """The emails that went out because of what this person did; those that failed come first."""
-    emails = Email.objects.sent_by(request.user).for_listing()
-    page = newest_first(emails, request)
-    return render(request, "outbox/sent.html", {"page": page, "failed": emails.failed()[:100]})
+    emails = Email.objects.sent_by(request.user)
+    page = newest_first(emails.for_listing(), request)
+    return render(request, "outbox/sent.html", {"page": page, "failed": emails.failed_for_listing()[:100]})
 
 
 @require_POST

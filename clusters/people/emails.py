@@ -15,6 +15,7 @@ from clusters.permissions.roles import BUDGET_HOLDERS
 from clusters.permissions.table import OVERSEERS, WHO_MAY, Job, Permission
 from common import dates
 from outbox import actions as outbox
+from outbox.models import Email, label_of
 
 
 def invitation(post, *, token, by, is_reminder=False):
@@ -188,3 +189,13 @@ def term_set(post, *, by):
     """The person hears until when they hold their post."""
     line = f"{by} recorded that your term as {post.title} ends on {dates.day(post.last_day)}"
     outbox.tell(line, to=[post.user], about=post.school, by=by)
+
+
+def with_bad_address(posts):
+    """Those of `posts` whose person's last email, or whose last invitation, was refused for its address. Two queries."""
+    said = ("about", "recipient", "state", "last_error")
+    last = Email.objects.last_to([post.user_id for post in posts if post.accepted_at]).only(*said)
+    people = {email.recipient_id for email in last if email.has_bad_address}
+    invitations = Email.objects.about(*(post for post in posts if post.is_offered)).order_by("pk").only(*said)
+    offers = {email.about: email.has_bad_address for email in invitations}
+    return {post for post in posts if post.user_id in people or offers.get(label_of(post))}

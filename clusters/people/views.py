@@ -147,7 +147,7 @@ def _whose_address(place, invitation):
     )  # a group doesn't see all of a school's people
     return (
         f"{who} signs in with {post.user.email}, so the role would go to their account. "
-        f"If {name} is someone else, go back and enter their own address."
+        f"If {name} is someone else, go back and enter their own address, or ask support to free this one first."
     )
 
 

@@ -5,6 +5,7 @@ from django.shortcuts import get_object_or_404, render
 from clusters import members
 from clusters.interests.models import DECLARE
 from clusters.models import Group, HistoryLine, School, Succession
+from clusters.people.emails import with_bad_address
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission, job_rank
 from clusters.schools import actions
@@ -51,7 +52,9 @@ def people(request, school):
         (post, request.user.has_perm(Permission.POST_CHANGE, post) and post.may_be_changed_by(request.user))
         for post in _posts_at(school)
     ]
-    return render(request, "clusters/schools/people.html", {"school": school, "posts": posts})
+    bad_address = with_bad_address([post for post, may_change in posts if may_change])
+    context = {"school": school, "posts": posts, "bad_address": bad_address}
+    return render(request, "clusters/schools/people.html", context)
 
 
 def _posts_at(school):

@@ -146,7 +146,8 @@ class LeavingForm(NoteForm):
         if cleaned.get("next_name") and cleaned.get("next_email") == "":
             self.add_error("next_email", "Enter their email address, or leave their name out for now")
         elif cleaned.get("next_email", "").lower() == self.leaver.email:
-            self.add_error("next_email", f"{self.leaver} signs in with this address. Enter the next person’s own")
+            what_to_do = "Enter the next person’s own, or invite them once support has freed this one"
+            self.add_error("next_email", f"{self.leaver} signs in with this address. {what_to_do}")
         return cleaned
 
     @property

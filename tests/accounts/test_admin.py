@@ -315,3 +315,14 @@ def test_erasing_someone_keeps_the_notice_to_whoever_had_their_address_before(si
     erase(factories.person(shared, "Next Head"))
 
     assert Email.objects.filter(template="account/email/email_corrected").exists()
+
+
+def test_support_reads_that_a_successors_invitation_stays_with_the_freed_account(cast, sign_in, support):
+    earlier = cast.member.email
+    invited_head(cast, earlier)
+
+    page = sign_in(support).post(page_of(cast.member), {"email": "left@left.invalid", "name": "Ann Lee"}, follow=True)
+
+    assert f"If that was meant for whoever gets {earlier} now, ask them to withdraw it" in page.text
+    notice = Email.objects.get(template="account/email/email_corrected").text
+    assert "This is for Ann Lee. If the mailbox has passed to you, ignore it" in notice

@@ -176,3 +176,29 @@ def test_a_report_whose_parts_are_damaged_still_counts():
     report = f"X-Failed-Recipients: a@b.org\nContent-Type: multipart/report; boundary=x\n\nMessage-ID: <{ours}@b.org>\n"
 
     assert bounces.read(report.encode()).message_ids == [str(ours)]
+
+
+def people_page(cast, client):
+    return text(client.get(reverse("clusters:people", args=[cast.moss_bank.pk])))
+
+
+def test_an_officer_sees_that_a_head_teachers_address_fails_until_an_email_arrives(sent, cast, sign_in):
+    officer, warning = sign_in(cast.officer), "Their address isn’t accepting emails"
+    assert warning not in people_page(cast, officer)
+
+    replies.take(REPORT.format(email=sent, action="failed").encode())
+
+    assert people_page(cast, officer).count(warning) == 1
+    assert warning not in people_page(cast, sign_in(cast.sbm))
+    Email.objects.create(recipient=cast.member, address=cast.member.email, subject="Again", body="Hello")
+    deliver()
+    assert warning not in people_page(cast, officer)
+
+
+def test_a_head_teacher_sees_that_an_invitation_came_back(cast, sign_in):
+    people.offer(cast.moss_bank, job=Job.DEPUTY, email="dep@mosbank.example", name="Deputy", by=cast.member)
+    deliver()
+
+    replies.take(REPORT.format(email=Email.objects.get(address="dep@mosbank.example"), action="failed").encode())
+
+    assert "dep@mosbank.example isn’t accepting emails. Withdraw" in people_page(cast, sign_in(cast.member))

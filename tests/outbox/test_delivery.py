@@ -350,3 +350,16 @@ def test_the_daily_limit_raises_an_alarm_though_a_code_went_first(send, mail_ser
 
     assert Email.objects.filter(state="sent").count() == 1
     assert trouble() == "The mail server refuses every email."
+
+
+@pytest.mark.parametrize(
+    ("mailbox", "why"),
+    [("550", "The address isn’t accepting emails."), ("data-554", "The mail server didn’t take it.")],
+)
+def test_a_refusal_is_put_in_plain_words(send, mail_server, mailbox, why):
+    email = send(f"{mailbox}@schools.example")
+
+    deliver()
+
+    email.refresh_from_db()
+    assert email.why_failed == why

@@ -4,6 +4,8 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from accounts.actions import correct_address
+from meetings.emails import invitation
 from outbox import actions as outbox
 from outbox.delivery import deliver
 from outbox.models import Email, Unsubscribed
@@ -28,7 +30,7 @@ def test_someone_reads_their_own_emails_and_nobody_elses(email, reader, sign_in)
 def test_the_sender_sees_what_failed_and_sends_it_again(email, reader, sign_in):
     Email.objects.update(state="failed", last_error="No such mailbox")
     again, sender = reverse("outbox:send_again", args=[email.pk]), sign_in(email.sender)
-    assert "No such mailbox" in sender.get(reverse("outbox:sent")).text
+    assert "The mail server didn’t take it" in sender.get(reverse("outbox:sent")).text
     assert sign_in(reader).post(again).status_code == 404
 
     sender.post(again)
@@ -36,7 +38,7 @@ def test_the_sender_sees_what_failed_and_sends_it_again(email, reader, sign_in):
 
     page = sender.get(reverse("outbox:sent")).text
     assert Email.objects.get().state == "sent"
-    assert "No such mailbox" not in page
+    assert "Not delivered" not in page
     assert reader.email not in page
 
 
@@ -87,3 +89,18 @@ def test_a_link_that_was_cut_short_stops_nothing(client, db):
 
     assert answer.status_code == 400
     assert not Unsubscribed.objects.exists()
+
+
+def test_an_email_whose_links_were_for_an_earlier_address_is_not_offered_again(cast, sign_in):
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane)
+    meeting.refresh_from_db()
+    invitation(meeting, by=cast.organiser)
+    Email.objects.to(cast.member).update(state="failed")
+    client = sign_in(cast.organiser)
+    assert "Send again" in client.get(reverse("outbox:sent")).text
+
+    correct_address(cast.member, "new@mossbank.example")
+
+    page = client.get(reverse("outbox:sent")).text
+    assert "They have a new address now. This email can’t be sent to it" in page
+    assert "Send again" not in page
