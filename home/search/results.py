@@ -15,6 +15,7 @@ from clusters.permissions.roles import roles_of
 from clusters.permissions.scope import BY_SEAT
 from clusters.permissions.table import WHO_MAY, Job, Permission, job_name
 from home.search.rows import FIND, OPEN, TITLES
+from ledger.models import Recharge
 
 SEEN_IN_A_GROUP = {
     "meetings": Permission.MEETING_VIEW,
@@ -29,6 +30,7 @@ SEEN_IN_A_GROUP = {
 OPENS_A_QUESTION = {"what", "when", "was", "did"}
 ASKING = {*OPENS_A_QUESTION, "we", "about", "agree", "agreed", "decide", "decided", "decision", "minutes"}
 """Words of a question, which its answer needn't have."""
+SAID_OTHERWISE = dict.fromkeys(["mr", "mrs", "ms", "miss", "mx", "dr"], "") | {"headteacher": "head teacher"}
 WHOLE_WORD = re.compile(r"\w+(?:[-/.]\w+)*")
 MOST_SCHOOLS = 100
 """So many schools are found, however many have such a name."""
@@ -61,6 +63,8 @@ class Search:
         self._find(subject, only, show)
         if not self.numbers and subject != typed:  # "When did we agree the minutes?" has no other subject
             self._find(typed, only, show)
+        if not group:
+            self._find_recharge(user, typed, only)
         if self.numbers or not self.words:
             return
         for words in self._other_words():
@@ -70,11 +74,15 @@ class Search:
                 break
 
     def _other_words(self):
-        """What else may have been meant: the subject of a question, two words as one, and another spelling."""
+        """What else may have been meant: the subject of a question, a name without "Mrs", two words as one or one as
+        two, and another spelling."""
         typed = self.words
         subject = [word for word in typed if word.lower() not in ASKING] or typed
         if subject != typed and typed[0].lower() not in OPENS_A_QUESTION:  # a question's subject came first
             yield subject
+        plain = [each for word in subject for each in SAID_OTHERWISE.get(word.lower(), word).split()]
+        if plain and plain != subject:
+            yield plain
         if len(subject) == 2:
             yield ["".join(subject)]
         if (likely := self._likely_words(subject)) != subject:
@@ -91,6 +99,16 @@ class Search:
             self.numbers[kind] = number
             if is_shown:
                 self.results.append(Result(kind, *about, groups=self.groups))
+
+    def _find_recharge(self, user, typed, only):
+        """The recharge whose reference is `typed`, as it stands in the files for finance, comes first."""
+        for recharge in Recharge.objects.with_reference(typed).for_listing():
+            if user.has_perm(Permission.RECHARGE_VIEW, recharge):
+                self.numbers["Costs"] = self.numbers.get("Costs", 0) + 1
+                invoice, title = recharge.invoice, f"{recharge}: {recharge.invoice}"
+                about = ("ledger:recharge", recharge.pk, invoice.group_id, invoice.posting_on, 0, title, "")
+                if only in ("", "Costs"):
+                    self.results.insert(0, Result("Costs", "Recharge", *about, groups=self.groups))
 
     def _likely_words(self, words):
         """`words`, each as it is written in a title that the person may open."""
@@ -112,9 +130,11 @@ def _subject_of(typed):
 
 def _closest(word, known):
     """The one of `known` that is most like `word`, or else `word`. An accent is compared apart from its letter, so that
-    "mor" is close to "môr"."""
+    "mor" is close to "môr". A number that is nearly the same is another number."""
+    if word.isdecimal():
+        return word
     spellings = {unicodedata.normalize("NFD", each): each for each in known}
-    close = get_close_matches(unicodedata.normalize("NFD", word.lower()), spellings, n=1, cutoff=0.7)
+    close = get_close_matches(unicodedata.normalize("NFD", word.lower()), spellings, n=1, cutoff=0.75)
     return spellings[close[0]] if close else word
 
 

@@ -80,9 +80,9 @@ WITH meeting AS MATERIALIZED (
         CASE WHEN cancels_id IS NOT NULL THEN 'Credit note' WHEN withdrawn_at IS NOT NULL THEN 'Withdrawn'
             -- Asked with EXISTS, PostgreSQL may read the whole country's invoices.
             WHEN (SELECT true FROM ledger_sharedinvoice WHERE cancels_id = invoice.id) THEN 'Cancelled'
-            ELSE 'Shared invoice' END,
+            WHEN corrects_id IS NOT NULL THEN 'Correction' ELSE 'Shared invoice' END,
         'ledger:detail', id::text, 'invoice' || id, title, 'From ' || supplier || '.', group_id, invoiced_on, 0, 1,
-        words
+        words || to_tsvector('english', translate(invoice_reference, '/-', '  ')) -- "0042" of "LB/2027/0042"
     FROM ledger_sharedinvoice invoice
     WHERE id IN (
         SELECT id FROM ledger_sharedinvoice WHERE group_id = ANY(%(invoices)s)

@@ -1,5 +1,6 @@
 """What each school owes once the recharges for a shared invoice are issued, and by when it is to be paid."""
 
+import re
 from datetime import timedelta
 
 from django.db import models
@@ -19,6 +20,7 @@ from ledger.payment_terms.models import PaymentTerms
 
 TO_INVOICE = ("invoice", "invoice__corrects", "invoice__cancels__corrects")
 PARTIES = ("debtor_school", "debtor_fund", "creditor_school", "creditor_fund")
+REFERENCE = re.compile(r"(?P<kind>[PF]?)(?P<code>[0-9]{1,9})-(?P<number>[0-9]{4,9})")
 UNRECORDED = Abs(F("left_pence") - F("to_confirm_pence"))
 
 
@@ -29,6 +31,14 @@ class RechargeQuerySet(ScopedQuerySet):
 
     def of_schools(self, schools):
         return self.filter(Q(debtor_school__in=schools) | Q(creditor_school__in=schools))
+
+    def with_reference(self, typed):
+        """The one whose `reference` is `typed`, if any. No query for other text."""
+        found = REFERENCE.fullmatch(typed.strip().upper())
+        if not found:
+            return self.none()
+        column = {"": "creditor_school__urn", "P": "creditor_school", "F": "creditor_fund"}[found["kind"]]
+        return self.filter(**{column: int(found["code"])}, number=int(found["number"]))
 
     def about(self, *rows):
         """Those of shared invoices about rows of another app."""

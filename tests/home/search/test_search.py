@@ -22,9 +22,12 @@ from meetings.agenda.actions import read_paper
 from meetings.models import ConfidentialPart, Decision, Followup, Minutes, Note, Paper
 from partnerships.stories.models import Story
 from tests import factories
+from tests.ledger.conftest import seven
 from tests.pages import queries, text
 from tests.training.events.typed import publish
 from training.models import Course, Event
+
+__all__ = ["seven"]
 
 
 def results(user, typed):
@@ -324,3 +327,42 @@ def test_a_word_beside_a_slash_is_marked(cast, sign_in):
 
     assert "We share English/<mark>maths</mark> moderation." in page
     assert "talked about English/<mark>maths</mark> moderation" in page
+
+
+@pytest.mark.parametrize("typed", ["0042", "2027/0042", "LB 2027 0042", "LB/2027/0042"])
+def test_an_invoice_is_found_by_a_part_of_its_number(seven, typed):
+    seven.drafted(invoice_reference="LB/2027/0042")
+    seven.drafted(invoice_reference="LB/2027/0043", title="Another")
+
+    assert names(seven.organiser, typed) == [("Costs", "IOSH Managing Safely")]
+
+
+def test_a_recharge_is_found_by_its_reference_if_one_may_open_it(seven, cast):
+    recharge = seven.issued().recharges.get(debtor_school=seven.schools[1])
+
+    for person in seven.heads[:2]:
+        assert [result.url for result in results(person, recharge.reference)] == [recharge.get_absolute_url()]
+    assert results(cast.outsider, recharge.reference) == []
+
+
+def test_a_correction_is_told_from_its_invoice(seven):
+    invoice = seven.issued()
+    SharedInvoice.objects.filter(pk=seven.drafted().pk).update(corrects=invoice, reason="A credit note")
+
+    assert {result.state for result in results(seven.organiser, "IOSH")} == {"Shared invoice", "Correction"}
+
+
+@pytest.mark.parametrize(("typed", "meant"), [("Mrs Nair", "Nair"), ("headteacher Nair", "head teacher Nair")])
+def test_people_are_found_as_schools_call_them(cast, typed, meant):
+    type(cast.member).objects.filter(pk=cast.member.pk).update(name="Priya Nair")
+
+    found = Search(cast.organiser, typed)
+
+    assert (found.meant, [str(result) for result in found.results]) == (meant, ["Priya Nair"])
+
+
+@pytest.mark.parametrize(("title", "typed"), [("Minutes of May", "minibus"), ("Room 250", "£1250")])
+def test_another_word_or_number_is_not_taken_for_a_typing_error(cast, title, typed):
+    factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, title=title)
+
+    assert names(cast.member, typed) == []
