@@ -30,6 +30,8 @@ class ToDo:
     """From when it can be done. It stands there among the others if it has no last day."""
     is_now: bool = False
     """Whether it belongs to what is going on, such as a meeting. It comes first."""
+    is_done: bool = False
+    """Whether it only stays so that it can be undone. It keeps its place, but is no longer due."""
     label: str = ""
     """What screen readers hear after the button's word, if `text` doesn't say what it is about."""
     to_pay_pence: int = 0
@@ -38,7 +40,7 @@ class ToDo:
     @property
     def due_in_words(self):
         """ "by tomorrow", "by Thursday 14 January, 1:30pm" or, where it's late, "was due on Monday 4 January"."""
-        if self.due is None:
+        if self.due is None or self.is_done:
             return ""
         if self.due_at < timezone.now():
             return f"was due on {dates.near_day(self.due)}"

@@ -46,7 +46,8 @@ def _panels(user):
             waiting.setdefault((asks.budget_id, asks.round), []).append(asks)
     for (budget, panel), requests in waiting.items():
         detail, url = str(budgets[budget].budget), requests[0].get_absolute_url()
-        text = f"Read {count(len(requests), 'request')} for money" if panel else "Decide an urgent request"
+        verb = "Read and vote on" if budgets[budget].budget.has_votes else "Read"
+        text = f"{verb} {count(len(requests), 'request')} for money" if panel else "Decide an urgent request"
         due = panel.meets_on if panel and not panel.needs_a_day else None
         yield ToDo(text, detail, "Read", url, due, budgets[budget].budget.group)
 

@@ -132,7 +132,7 @@ def _followups(user):
         url, group = reverse("meetings:tick", args=[followup.pk]), followup.meeting.group
         about, page = (followup.due_on, group), reverse("meetings:followup", args=[followup.pk])
         if followup.done_at:
-            yield ToDo(followup.text, "Done", "Undo", f"{url}?home", *about, press="undo")
+            yield ToDo(followup.text, "Done", "Undo", f"{url}?home", *about, press="undo", is_done=True)
         elif followup.accepted_at:
             yield ToDo(followup.text, str(group), "Done", f"{url}?home", *about, press="done", page=page)
         else:

@@ -263,6 +263,7 @@ def confirm(request, course):
         done="The course is confirmed. We’re telling the schools.",
         back=course,
         course=course,
+        is_confirming=True,
     )
 
 

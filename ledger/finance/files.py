@@ -32,6 +32,12 @@ class Row:
         return self.is_creditor == (self.recharge.payable_pence < 0)
 
     @property
+    def status(self):
+        """As on the school's statement."""
+        status = self.recharge.status
+        return "Owed to you" if status == "To pay" and self.recharge.payee == self.school else status
+
+    @property
     def other(self):
         return self.recharge.debtor if self.is_creditor else self.recharge.creditor
 
@@ -92,7 +98,7 @@ COLUMNS = {
     "own": ("Our code", lambda row: row.code),
     "centre": ("Cost centre", lambda row: row.own.cost_centre if row.own else ""),
     "route": ("How it is paid", lambda row: row.recharge.how_it_is_paid),
-    "status": ("Status", lambda row: row.recharge.status),
+    "status": ("Status", lambda row: row.status),
     "decision": ("Decision", lambda row: str(row.invoice.decision or "")),
 }
 """{name: (heading, what it says of a Row)}"""

@@ -33,7 +33,7 @@ def followup(request, followup):
         owner = form.cleaned_data["owner"]
         if owner == followup.owner:
             actions.accept(followup, by=request.user)
-            return f"{owner} does it."
+            return "You’ve taken it on." if owner == request.user else f"{owner} does it."
         actions.pass_on(followup, owner=owner, by=request.user)
         if owner == request.user:
             return "You’ve taken it on."

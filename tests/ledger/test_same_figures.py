@@ -168,6 +168,9 @@ def test_a_statement_says_to_pay_only_to_the_school_that_pays(seven, sign_in):
 
     assert ("Owed to you" in gets, "To pay" in gets) == (True, False)
     assert ("Owed to you" in pays, "To pay" in pays) == (False, True)
+    for number, status in enumerate(["Owed to you", "To pay"]):
+        file = sign_in(seven.heads[number]).get(reverse("ledger:statement_csv", args=[seven.schools[number].pk]))
+        assert file.text.rstrip().endswith(status)
 
 
 @pytest.mark.parametrize(("today", "is_open"), [("2027-02-28", False), ("2027-03-01", True), ("2027-04-12", True)])

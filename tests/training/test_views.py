@@ -148,6 +148,8 @@ def test_places_without_a_name_are_counted_and_the_price_reckons_with_enough_peo
     assert "a place with VAT, if all are taken" in shown
     confirming = text(client.get(page("confirm", course)))
     assert "It is 1 person short of the minimum of 3." in confirming
+    assert "a place with VAT, as things stand today" in confirming
+    assert "confirmed or cancelled" not in confirming
     assert "Each person named who has an account gets an email" in confirming
 
 

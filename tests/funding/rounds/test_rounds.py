@@ -232,7 +232,7 @@ def test_nobody_is_told_that_the_panel_meets_at_a_cancelled_meeting(money, cast,
         home = text(sign_in(cast.lender).get("/", follow=True))
     email = emails_to(cast.lender)[-1]
 
-    assert "Read 1 request for money" in home
+    assert "Read and vote on 1 request for money" in home
     assert "1 Feb" not in home
     for each in (*said, email.subject + email.text):
         assert "Monday 1 February" not in each
