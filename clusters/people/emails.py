@@ -192,7 +192,7 @@ def term_set(post, *, by):
 
 
 def with_bad_address(posts):
-    """Those of `posts` whose person's last email, or whose last invitation, was refused for its address. Two queries."""
+    """Those of `posts` whose last invitation, or whose person's last email, had a bad address. Two queries."""
     said = ("about", "recipient", "state", "last_error")
     last = Email.objects.last_to([post.user_id for post in posts if post.accepted_at]).only(*said)
     people = {email.recipient_id for email in last if email.has_bad_address}
