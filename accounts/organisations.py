@@ -43,10 +43,11 @@ def has_connected(address):
 
 
 def is_first_account_of(user, sociallogin):
-    """Whether the account has the address of `user`, is nobody's yet, and they have connected no other."""
+    """Whether the account has the address of `user` and is nobody's yet, and they can sign in and have no other."""
     account = sociallogin.account
     return (
-        User.objects.normalize_email(address_of(sociallogin)) == user.email
+        user.is_active
+        and User.objects.normalize_email(address_of(sociallogin)) == user.email
         and not has_connected(user.email)
         and not SocialAccount.objects.filter(provider=account.provider, uid=account.uid).exists()
     )

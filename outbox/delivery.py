@@ -47,6 +47,7 @@ ABOUT_THE_PORTAL = re.compile(
     r"relay(?!\d| recipient)|authenticat|SendAsDenied|Exception:\w*Quota|Sender throttled|sending (quota|limit)", re.I
 )
 """A refusal that is about the portal, not the reader, such as "550 5.7.1 Unable to relay" or its daily limit."""
+ABOUT_THE_SENDER = re.compile(r"\b5\.7\.\d|\b5\.1\.[78]\b|sender", re.I)
 
 
 @shared_task(expires=15, time_limit=1800)
@@ -114,14 +115,13 @@ def _put_off(email, error):
         wait = max(TRY_AGAIN, min(TRY_AGAIN * 2**unconfirmed, time_left / 2))  # or it would expire while it waits
         unconfirmed += 1
     has_failed = _is_final(error) or email.attempts >= TRIES or unconfirmed >= UNCONFIRMED_TRIES
-    is_bad_address = isinstance(error, SMTPRecipientsRefused) and _is_final(error)
     if has_failed or email.attempts == 1:
         logger.warning("Email %s was not sent: %s", email.pk, type(error).__name__)
     Email.objects.filter(pk=email.pk, state=Email.State.QUEUED).update(
         state=Email.State.FAILED if has_failed else Email.State.QUEUED,
         next_try_at=timezone.now() + wait,
         unconfirmed_attempts=unconfirmed,
-        last_error=(f"{BAD_ADDRESS} {error}" if is_bad_address else str(error))[:500],
+        last_error=(f"{BAD_ADDRESS} {error}" if _is_bad_address(error) else str(error))[:500],
     )
 
 
@@ -158,6 +158,13 @@ def _is_final(error):
     if isinstance(error, SMTPRecipientsRefused):
         return all(code >= 500 and not _is_about_the_portal(why) for code, why in error.recipients.values())
     return isinstance(error, SMTPDataError) and error.smtp_code >= 500 and not _is_about_the_portal(error.smtp_error)
+
+
+def _is_bad_address(error):
+    """Whether the mail server refuses the reader's address for good. At that step it may also refuse the sender."""
+    if not (isinstance(error, SMTPRecipientsRefused) and _is_final(error)):
+        return False
+    return not any(ABOUT_THE_SENDER.search(re.sub(r"\S+@\S+", "", str(why))) for _, why in error.recipients.values())
 
 
 def _is_about_the_portal(refusal):

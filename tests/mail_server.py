@@ -37,6 +37,8 @@ class Script:
             return self._hang_up(server)
         if local == "no-relay":
             return "550 5.7.1 Unable to relay"
+        if local == "not-owned":
+            return "553 5.7.1 Sender address rejected: not owned by user"
         if local.isdecimal():
             return f"{local} The mailbox answers {local}"
         if local == "greylisted" and address not in self.greylisted:

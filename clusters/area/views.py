@@ -57,11 +57,12 @@ def without_head(request, authority):
     """Every school that has no head teacher on record."""
     page = page_of(School.objects.of_authority(authority).without_head(), request)
     heads = [*school.heads for school in page]
-    emails = Email.objects.about(*heads).order_by("pk").only("about", "state", "last_error")
+    emails = Email.objects.about(*heads).order_by("pk").only("about", "address", "state", "last_error")
     last = {email.about: email for email in emails}
     for head in heads:
         email = last.get(label_of(head))
-        head.lost_email = email if email and email.state == Email.State.FAILED else None
+        is_lost = email and email.state == Email.State.FAILED and email.address == head.user.email
+        head.lost_email = email if is_lost else None
     return render(request, "clusters/area/without_head.html", {"authority": authority, "page": page})
 
 

@@ -193,9 +193,9 @@ def term_set(post, *, by):
 
 def with_bad_address(posts):
     """Those of `posts` whose last invitation, or whose person's last email, had a bad address. Two queries."""
-    said = ("about", "recipient", "state", "last_error")
+    said = ("about", "address", "recipient", "state", "last_error")
     last = Email.objects.last_to([post.user_id for post in posts if post.accepted_at]).only(*said)
     people = {email.recipient_id for email in last if email.has_bad_address}
     invitations = Email.objects.about(*(post for post in posts if post.is_offered)).order_by("pk").only(*said)
-    offers = {email.about: email.has_bad_address for email in invitations}
-    return {post for post in posts if post.user_id in people or offers.get(label_of(post))}
+    refused = {email.about: email.has_bad_address and email.address for email in invitations}
+    return {post for post in posts if post.user_id in people or refused.get(label_of(post)) == post.user.email}

@@ -7,7 +7,7 @@ from django.contrib.postgres.fields import ArrayField
 from django.contrib.postgres.indexes import GinIndex, OpClass
 from django.contrib.postgres.search import TrigramSimilarity
 from django.db import models
-from django.db.models import Case, Exists, F, Func, OuterRef, Prefetch, Q, Subquery, When
+from django.db.models import Case, Exists, F, Func, OuterRef, Prefetch, Q, Subquery, Value, When
 from django.db.models.functions import Lower, Upper
 from django.urls import reverse
 from django.utils import timezone
@@ -93,9 +93,9 @@ class SchoolQuerySet(ScopedQuerySet):
 
     def move_to(self, authority, **values):
         """Give them to `authority` from today. What they used before is charged as in the one that they leave."""
-        return self.update(
-            authority=authority, former_authority=F("authority"), moved_on=timezone.localdate(), **values
-        )
+        days = Func("moved_on", Value(timezone.localdate()), function="array_append")
+        left = Func("moved_from", "authority", function="array_append")
+        return self.update(authority=authority, moved_on=days, moved_from=left, **values)
 
     def gone(self):
         """Those that were last open on their `closes_on`. The register can be months late, so a confirmed successor
@@ -261,10 +261,16 @@ class School(models.Model):
         help_text="Without a URN: its SEED code, DE reference and so on",
     )
     authority = models.ForeignKey("clusters.LocalAuthority", on_delete=models.PROTECT, related_name="schools")
-    former_authority = models.ForeignKey(
-        "clusters.LocalAuthority", models.PROTECT, related_name="+", null=True, editable=False, db_index=False
+    moved_on = ArrayField(
+        models.DateField(),
+        default=list,
+        db_default=[],
+        editable=False,
+        help_text="The days on which it changed council",
     )
-    moved_on = models.DateField(null=True, editable=False, help_text="Its first day in its present authority")
+    moved_from = ArrayField(
+        models.BigIntegerField(), default=list, db_default=[], editable=False, help_text="The id of each that it left"
+    )
     establishment_number = models.CharField(max_length=4, blank=True)
     name = models.CharField("name in the register", max_length=200)
     local_name = models.CharField("name used locally", max_length=200, blank=True)
@@ -414,8 +420,9 @@ class School(models.Model):
         return f"{self.authority.code}/{self.establishment_number}" if self.establishment_number else ""
 
     def authority_id_on(self, day):
-        """Its authority on `day`, as far back as its last move."""
-        return self.former_authority_id if self.moved_on and day < self.moved_on else self.authority_id
+        """Its authority on `day`."""
+        moves = zip(self.moved_on, self.moved_from, strict=True)
+        return next((left for moved_on, left in moves if day < moved_on), self.authority_id)
 
     @property
     def is_partner(self):

@@ -140,6 +140,8 @@ def move_reorganisation(request, plan):
 
 
 def _asks_again(plan):
+    if plan.asked_at and plan.has_come:
+        return ["Every council is asked to agree again once there’s another day"]
     return ["If anything changes, every council is asked to agree again"] if plan.asked_at else []
 
 
@@ -249,7 +251,9 @@ def reorganisation_part(request, part):
     day, authority = dates.day(plan.takes_effect_on), part.authority
     refusal = plan.why_closed
     if not refusal and plan.asked_at and plan.has_come and not plan.is_due():
-        refusal = f"Not everyone agreed in time, so nothing has moved. {plan.planned_by} can choose another day."
+        refusal = (
+            f"The plan couldn’t take effect on {day}, so nothing has moved. {plan.planned_by} can choose another day."
+        )
     elif not refusal and part.agreed_at:
         refusal = f"It takes effect on {day} if all agree."
     elif not refusal and not plan.asked_at:

@@ -8,7 +8,7 @@ from django.template.defaultfilters import pluralize
 from common.money import pounds
 from common.wording import listed
 from ledger.funds.models import Fund
-from ledger.parties import side_of
+from ledger.parties import is_member, side_of
 from ledger.recharges.models import PARTIES, Recharge
 from ledger.shares.models import PaidLine, Share
 from ledger.vat import is_maintained
@@ -106,6 +106,14 @@ def route_between(debtor, creditor, *, on=None):
     return Recharge.Route.JOURNAL if len(councils) == 1 else Recharge.Route.INVOICE
 
 
+def councils_differ(journal):
+    """What to do about an unpaid `journal` between schools that have different councils by now; otherwise empty."""
+    councils = {party.authority_id for party in (journal.debtor, journal.creditor) if is_member(party)}
+    if len(councils) > 1 and journal.left_pence:
+        return "This cost is from when the schools had the same council. Ask both councils how to move the amount now."
+    return ""
+
+
 def earlier_of(recharges):
     """{recharge: the one between the same two that it credits or corrects} of those `recharges` that do so. For a
     school that a correction added, that is its first."""
@@ -188,6 +196,7 @@ def _next_step(recharge, school):
     earlier = abs(recharge.left_pence) - abs(recharge.payable_pence)
     if recharge.route == Recharge.Route.JOURNAL:
         more = f" That includes {pounds(earlier)} from earlier recharges." if earlier > 0 else ""
+        more += f" {advice}" if (advice := councils_differ(recharge)) else ""
         if is_payer:
             return f"Pay {amount}{back} to {other} by journal.{more}"
         return f"{other} pays you {amount}{back} by journal.{more}"

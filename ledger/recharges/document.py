@@ -8,7 +8,7 @@ from common.money import pounds
 from ledger.codes import AAR_CODES
 from ledger.models import FinanceSettings, PaymentTerms, Recharge
 from ledger.parties import is_member, plain_name_of
-from ledger.recharges.calculation import earlier_of
+from ledger.recharges.calculation import councils_differ, earlier_of
 from ledger.vat import is_maintained
 
 BY_JOURNAL = "The council moves the amount without VAT between the two budgets. It reclaims the VAT."
@@ -102,16 +102,6 @@ def _how_to_move(journal):
     if not is_member(journal.debtor) and not is_maintained(journal.creditor):
         return "The fund pays this amount, without VAT."
     return councils_differ(journal) or BY_JOURNAL
-
-
-def councils_differ(journal):
-    """What to do about an unpaid `journal` between schools that have different councils by now; otherwise empty."""
-    councils = {party.authority_id for party in (journal.debtor, journal.creditor) if is_member(party)}
-    if len(councils) > 1 and journal.left_pence:
-        return (
-            "The schools had the same council when the cost was shared. Ask both councils how to move the amount now."
-        )
-    return ""
 
 
 def where_to_pay(recharge):

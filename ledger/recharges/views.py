@@ -29,6 +29,7 @@ from ledger.payments import actions as payments
 from ledger.payments.forms import BankFileForm
 from ledger.payments.views import marked_as_paid
 from ledger.recharges import actions, document
+from ledger.recharges.calculation import councils_differ
 from ledger.recharges.forms import PaidForm
 
 ROWS = 100
@@ -176,7 +177,7 @@ def recharge(request, recharge):
     context = {
         "recharge": recharge,
         "where_to_pay": document.where_to_pay(recharge) if to_pay_by == Recharge.Route.INVOICE else "",
-        "councils_differ": document.councils_differ(recharge) if to_pay_by == Recharge.Route.JOURNAL else "",
+        "councils_differ": councils_differ(recharge) if to_pay_by == Recharge.Route.JOURNAL else "",
         "payments": rows,
         "to_confirm": payments.asked_to_confirm_for([recharge], request.user),
         "added_pence": recharge.added_by_others(rows),

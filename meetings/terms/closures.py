@@ -62,15 +62,19 @@ def by_school(schools, first, last, *, known=None):
 
 
 def as_they_were(schools, first, last):
-    """Like `by_school`, but a school that has changed council since `first` has the earlier one's holidays until it
-    moved. Two more queries if one has."""
-    closed = by_school(schools, first, last)
-    if moved := [each for each in schools if each.authority_id_on(first) != each.authority_id]:
-        earlier = [School(pk=each.pk, kind=each.kind, authority_id=each.former_authority_id) for each in moved]
-        before = by_school(earlier, first, last)
+    """Like `by_school`, but each school has the holidays of the council that it had on the day. Two more queries for
+    each council that one has left since `first`."""
+    closed, days = by_school(schools, first, last), list(school_days.weekdays(first, last))
+    earlier = {}
+    for school in schools:
+        for authority in {school.authority_id_on(day) for day in days} - {school.authority_id}:
+            earlier.setdefault(authority, []).append(school)
+    for authority, moved in earlier.items():
+        there = by_school([School(pk=each.pk, kind=each.kind, authority_id=authority) for each in moved], first, last)
         for school in moved:
-            since = {day: why for day, why in closed[school.pk].items() if day >= school.moved_on}
-            closed[school.pk] = {day: why for day, why in before[school.pk].items() if day < school.moved_on} | since
+            then = {day for day in days if school.authority_id_on(day) == authority}
+            kept = {day: why for day, why in closed[school.pk].items() if day not in then}
+            closed[school.pk] = kept | {day: why for day, why in there[school.pk].items() if day in then}
     return closed
 
 

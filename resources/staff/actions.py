@@ -332,10 +332,10 @@ def charge(shared):
     shared.charged_until = after
     shared.save(update_fields=["charged_until"])
     by_school = {}
-    for sharing, times in found.items():
+    for (sharing, route), times in found.items():
         if any(each.net_pence for each in times.values()):  # an invoice of £0.00 would be refused
-            by_school.setdefault(sharing.school, []).append((sharing, times))
-    return [_charge(shared, school, parts, after - DAY) for school, parts in by_school.items()]
+            by_school.setdefault((sharing.school, route), []).append((sharing, times))
+    return [_charge(shared, school, parts, after - DAY) for (school, _), parts in by_school.items()]
 
 
 def _charge(shared, school, parts, last_day):
@@ -353,7 +353,7 @@ def _charge(shared, school, parts, last_day):
         group=shared.group,
         title=f"{shared.job_title}, {last_day:%B %Y}",
         weights_source="the timetable that both schools agreed",
-        used_on=last_day.replace(day=1),
+        used_on=min(each.first_day for _, times in parts for each in times.values()),
         invoiced_on=last_day,
         cfr_code=CFR_CODES.get(shared.work, ""),
         about=label_of(shared),

@@ -73,6 +73,10 @@ class Visit:
         page = reverse("resources:ask_cover", args=[self.shared.group.slug])
         return f"{page}?{urlencode({'work': self.shared.work, **when})}"
 
+    def route_for(self, sharing):
+        """By journal or by invoice, as the schools' councils are on its day."""
+        return route_between(sharing.school, self.shared.employer, on=self.day)
+
     def why_not_for(self, schools):
         """Why none of `schools` gets it; empty if one does."""
         reasons = [self.missed.get(each.school_id, "") for each in schools]
@@ -96,17 +100,18 @@ class Total:
     hours: Decimal = field(default_factory=Decimal)
     net_pence: int = 0
     vat_pence: int = 0
-    pays_vat: bool = False
-    """Not where it pays by journal."""
+    vat_to_pay_pence: int = 0
+    """Without that of visits which it pays by journal."""
+    first_day: date | None = None
 
     def add(self, visit, sharing):
-        route = route_between(sharing.school, visit.shared.employer, on=visit.day.replace(day=1))  # one for a month
-        self.pays_vat = route == Recharge.Route.INVOICE
         net, vat = visit.parts[sharing.school_id]
         self.visits += 1
         self.hours += visit.time.hours
         self.net_pence += net
         self.vat_pence += vat
+        self.vat_to_pay_pence += vat if visit.route_for(sharing) == Recharge.Route.INVOICE else 0
+        self.first_day = self.first_day or visit.day
 
     @property
     def in_hours(self):
@@ -118,7 +123,7 @@ class Total:
         times = count(self.visits, "time")
         if not self.net_pence:
             return times
-        vat = f" plus {pounds(self.vat_pence)} VAT" if self.vat_pence and self.pays_vat else ""
+        vat = f" plus {pounds(self.vat_to_pay_pence)} VAT" if self.vat_to_pay_pence else ""
         return f"{times}, {pounds(self.net_pence)}{vat}"
 
 
@@ -203,13 +208,13 @@ def _coming(shared, sharing):
 
 
 def month_to_charge(shared):
-    """{SharingSchool: {weekly time: Total}} of what took place since the last recharges until the end of that month,
-    and the day after it."""
+    """{(SharingSchool, route): {weekly time: Total}} of what took place since the last recharges until the end of that
+    month, and the day after it. The route changes within a month only with a school's council."""
     first = shared.charged_until
     after = dates.first_of_next_month(first)
     found = {}
     for visit in visits(shared, first, after - timedelta(days=1)):
         for each in visit.schools:
             if not each.is_employer and each.counts_on(visit.day) and visit.takes_place_for(each):
-                found.setdefault(each, defaultdict(Total))[visit.time].add(visit, each)
+                found.setdefault((each, visit.route_for(each)), defaultdict(Total))[visit.time].add(visit, each)
     return found, after

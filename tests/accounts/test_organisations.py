@@ -505,7 +505,7 @@ def test_someone_with_an_app_uses_it_once_and_then_their_organisations_second_fa
     assert "support can disconnect it" in Email.objects.get(address=head.email).body
 
 
-@pytest.mark.parametrize("meanwhile", ["connected", "connected to someone else", "new address"])
+@pytest.mark.parametrize("meanwhile", ["connected", "connected to someone else", "closed", "new address"])
 def test_an_account_is_not_connected_if_things_changed_during_the_second_step(
     client, head, provider, no_earlier_attempts, meanwhile
 ):
@@ -518,6 +518,8 @@ def test_an_account_is_not_connected_if_things_changed_during_the_second_step(
         SocialAccount.objects.create(
             user=User.objects.create_user("other@school.example"), provider="council", uid="17"
         )
+    elif meanwhile == "closed":
+        User.objects.update(is_active=False)
     else:
         User.objects.update(email="renamed@mossbank.example")
 

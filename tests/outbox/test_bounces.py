@@ -6,6 +6,8 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from accounts.actions import correct_address
+from accounts.models import User
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from meetings.calendars import replies
@@ -202,3 +204,5 @@ def test_a_head_teacher_sees_that_an_invitation_came_back(cast, sign_in):
     replies.take(REPORT.format(email=Email.objects.get(address="dep@mosbank.example"), action="failed").encode())
 
     assert "dep@mosbank.example isn’t accepting emails. Withdraw" in people_page(cast, sign_in(cast.member))
+    correct_address(User.objects.get(email="dep@mosbank.example"), "private@home.example")
+    assert "accepting emails" not in people_page(cast, sign_in(cast.member))

@@ -354,7 +354,11 @@ def test_the_daily_limit_raises_an_alarm_though_a_code_went_first(send, mail_ser
 
 @pytest.mark.parametrize(
     ("mailbox", "why"),
-    [("550", "The address isn’t accepting emails."), ("data-554", "The mail server didn’t take it.")],
+    [
+        ("550", "The address isn’t accepting emails."),
+        ("data-554", "The mail server didn’t take it."),
+        ("not-owned", "The mail server didn’t take it."),
+    ],
 )
 def test_a_refusal_is_put_in_plain_words(send, mail_server, mailbox, why):
     email = send(f"{mailbox}@schools.example")

@@ -64,7 +64,7 @@ def charged():
     return [(each.route, each.payable_pence) for each in Recharge.objects.order_by("pk")]
 
 
-def test_cover_before_a_split_is_charged_by_journal_as_it_was_agreed(cast, covered, now, sign_in):
+def test_cover_before_a_split_is_charged_by_journal_as_it_was_agreed(cast, covered, now, sign_in, emails_to):
     used = covered(11)
     plan_for(cast, schools=[cast.moss_bank])
     move_on(now)
@@ -73,6 +73,7 @@ def test_cover_before_a_split_is_charged_by_journal_as_it_was_agreed(cast, cover
 
     assert charged() == [(JOURNAL, 52_54)]
     assert "£52.54 by journal (no VAT)" in words(sign_in(cast.sbm).get(used.get_absolute_url()))
+    assert "Ask both councils how to move the amount" in emails_to(cast.sbm)[-1].text
 
 
 def test_cover_before_a_merger_is_charged_with_its_vat(cast, covered, now):
@@ -114,6 +115,31 @@ def test_shared_staff_are_charged_by_the_terms_and_councils_of_their_month(cast,
         staff.charge(therapist)
 
     assert charged() == [(JOURNAL, 4 * 114_00), (INVOICE, 5 * 136_80)]
+
+
+def test_a_move_that_is_taken_back_changes_nothing_that_came_before(cast, covered, now):
+    covered(11)
+    now.move_to("2027-03-22T09:00Z")
+    for authority in cast.elsewhere, cast.ashworth:
+        School.objects.filter(pk=cast.moss_bank.pk).move_to(authority)
+    now.move_to("2027-04-01T08:00Z")
+
+    tasks.charge_for_the_month()
+
+    assert charged() == [(JOURNAL, 52_54)]
+
+
+def test_shared_staff_before_and_after_a_move_in_one_month_get_a_recharge_each(cast, therapist, add, agree, now):
+    SharedPerson.objects.update(vat_percent=20)
+    add(cast.moss_bank)
+    agree()
+    plan_for(cast, date(2027, 1, 11), schools=[cast.moss_bank])
+    move_on(now, "2027-01-11")
+    now.move_to("2027-02-09T09:00Z")
+
+    staff.charge(therapist)
+
+    assert charged() == [(JOURNAL, 114_00), (INVOICE, 3 * 136_80)]
 
 
 @pytest.fixture
