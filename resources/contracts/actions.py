@@ -184,6 +184,11 @@ def owed(member, last_day):
     if member.is_to_come:  # one that was to come back owes those days again
         before = member.contract.members.filter(school=member.school, ends_on__lte=member.starts_on).order_by("ends_on")
         return left.owed_after(member.starts_on - DAY) if (left := before.last()) else 0
+    if last_day == member.contract.last_day:
+        why = "The contract ends that day anyway, so you don’t need to leave"
+        if member.contract.renews_on:
+            why += f". If you don’t want it renewed, tell {member.contract.signed_by}"
+        raise ValidationError({"last_day": why})
     if not timezone.localdate() <= last_day < member.contract.last_day:
         until = dates.day(member.contract.last_day)
         raise ValidationError(

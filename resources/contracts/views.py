@@ -29,6 +29,7 @@ BINDING = {"supplier", "notice_on", "renews_on", "who_pays", "note"}
 JOINS_LATE = "Your school pays from this day. If it began earlier in the contract’s year, go back and enter that day"
 STILL_PAYS = "Your school goes on paying the supplier for the others, unless an organiser changes who pays"
 STILL_RENEWS = "Schools will be told that it renews. If you’ve given notice, go back and clear the renewal day"
+STILL_REMINDS = "The reminders to give notice carry on. If you’ve given it, go back and clear that day too"
 LEAVING_EARLY = "The group has signed until {}. A school that leaves earlier still owes for the days that are left"
 
 
@@ -150,6 +151,9 @@ def change_contract(request, contract):
             if contract.members.invoiced_beyond(new.ends_on).exists():
                 happens.append("Schools were invoiced for longer. If the supplier refunds it, correct that invoice")
             happens += [OWES_LESS.format(each.school) for each in contract.leavers_owing_beyond(new.ends_on)]
+        if contract.renews_on and not new.renews_on and new.has_notice_ahead:
+            rows.append(("Last day to give notice", dates.day(new.notice_on)))
+            happens.append(STILL_REMINDS)
         if new.starts_on < contract.starts_on and contract.members.exists():
             rows.append(("First day", f"{dates.day(new.starts_on)}, instead of {dates.day(contract.starts_on)}"))
             happens.append("Schools that have joined keep their own first days, and owe nothing for the days before")

@@ -88,7 +88,7 @@ def test_a_school_that_has_not_begun_leaves_at_once_and_owes_nothing(cast, contr
 
 
 def test_a_last_day_that_cannot_be_is_refused(cast, member):
-    for last_day in (date(2026, 11, 22), date(2027, 8, 31)):
+    for last_day in (date(2026, 11, 22), date(2027, 9, 1)):
         refusal = refusal_of(actions.leave, member, last_day=last_day, by=cast.sbm)
         assert refusal == "The last day must be in the future, and before the contract ends on Tuesday 31 August 2027"
 

@@ -319,3 +319,18 @@ def test_managers_hear_once_that_a_school_has_closed_before_it_came_back(cast, c
         tasks.invoice_contracts()
 
     assert sum("has closed" in line for line in news_to(cast.organiser)) == 1
+
+
+def test_whoever_clears_only_the_renewal_day_reads_that_the_reminders_carry_on(cast, contract, sign_in):
+    client = sign_in(cast.organiser)
+    assert "Given the supplier notice?" in words(client.get(contract.get_absolute_url()))
+    form = client.get(page("change_contract", contract))
+
+    checking = press(client, form, **dict.fromkeys(day_in("renews_on", contract.renews_on), ""))
+
+    assert "The reminders to give notice carry on" in words(checking)
+
+
+def test_a_school_that_only_wants_no_renewal_reads_whom_to_tell(contract, member):
+    with pytest.raises(ValidationError, match="If you don’t want it renewed, tell Head teacher of Brook Lane"):
+        actions.owed(member, contract.last_day)
