@@ -58,7 +58,13 @@ def change(budget, *, seen, by):
         raise ValidationError({"reserve_pence": problem})
     if purse.awarded - purse.from_reserve > rest:
         least = pounds(purse.awarded - purse.from_reserve + budget.reserve_pence)
-        raise ValidationError({"amount_pence": f"To cover what’s already been awarded, it must be {least} or more."})
+        problem = f"To cover what’s already been awarded, it must be {least} or more."
+        if unused := budget.reserve_pence - purse.from_reserve:
+            problem = (
+                f"{pounds(purse.awarded)} has been awarded and {pounds(unused)} is left in the reserve. "
+                f"Enter {least} or more, or lower the reserve."
+            )
+        raise ValidationError({"amount_pence": problem})
     budget.fund = before.fund
     constraints.save(budget)
     if awards_follow(budget.first_day, before.first_day):

@@ -4,6 +4,7 @@ Triggers in the second migration keep what no form can: shares add up to the inv
 a credit note mirrors its original.
 """
 
+from dataclasses import replace
 from datetime import timedelta
 
 from django.conf import settings
@@ -343,7 +344,13 @@ class SharedInvoice(models.Model):
 
     def facts(self):
         """What is shown of it everywhere."""
-        return facts(self, but=("into_fund", "how_it_is_split") if self.is_payout else ())
+        found = facts(self, but=("into_fund", "how_it_is_split") if self.is_payout else ())
+        return [replace(fact, label=self.total_label) if fact.name == "total" else fact for fact in found]
+
+    @property
+    def total_label(self):
+        """A correction's `total` is only the difference."""
+        return "The total changes by" if self.corrects_id else "Total"
 
     def why_too_early(self, day):
         """Why its recharges can't be posted or paid on `day`; empty if they can. A day may be some months before the

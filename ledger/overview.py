@@ -109,7 +109,7 @@ class Overview:
     @property
     def facts(self):
         """The invoice's facts. Its total leaves out corrections, so the label says when one has changed it."""
-        total = "Original total" if any(each.total for each in self._issued_corrections) else "Total"
+        total = "Original total" if any(each.total for each in self._issued_corrections) else self.invoice.total_label
         return [replace(fact, label=total) if fact.name == "total" else fact for fact in self.invoice.facts()]
 
     @property
@@ -267,15 +267,22 @@ class Overview:
         if invoice.is_payout:
             left = len({recharge.debtor for recharge in self.unpaid})
             paid = f"{left} still to be paid" if left else settled
-            day = dates.short_day(invoice.posting_on) if invoice.is_issued else "Then it’s final"
-            return [("Added", dates.short_day(invoice.drafted_at)), ("Issued", day), ("The fund pays", paid)]
+            return [("Added", dates.short_day(invoice.drafted_at)), ("Issued", self._issued), ("The fund pays", paid)]
         paid = self._left_to_settle or settled
         return [
             ("Added", dates.short_day(invoice.drafted_at)),
             ("Shares agreed", agreed),
-            ("Recharges issued", dates.short_day(invoice.posting_on) if invoice.is_issued else "Then it’s final"),
+            ("Recharges issued", self._issued),
             ("Paid", paid if invoice.is_issued else "By journal transfer or invoice"),
         ]
+
+    @property
+    def _issued(self):
+        """The day of issue, with the posting date if someone chose another."""
+        if not self.invoice.is_issued:
+            return "Then it’s final"
+        issued, posted = dates.short_day(self.invoice.issued_at), dates.short_day(self.invoice.posting_on)
+        return issued if issued == posted else f"{issued}, with the posting date {posted}"
 
     @property
     def _left_to_settle(self):

@@ -341,7 +341,7 @@ def issue(request, invoice):
         lambda form: actions.issue(invoice, **form.cleaned_data, by=request.user),
         title=f"Issue the recharges for {invoice}?",
         lead=lead,
-        rows=[("Total", invoice.total)] if invoice.total else [],
+        rows=[(invoice.total_label, invoice.total)] if invoice.total else [],
         warnings=[
             *source_of(invoice).warnings,
             *refusals.unconfirmed_before(invoice, recharges),

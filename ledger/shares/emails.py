@@ -3,7 +3,6 @@
 from clusters import members
 from clusters.permissions.people import people_with
 from clusters.permissions.table import WHO_MAY, Permission
-from common.facts import facts
 from ledger.emails import nobody_issues
 from outbox import actions as outbox
 
@@ -42,7 +41,7 @@ def queried(share, *, by):
         line = f"{share.school} asked about its share: {share.answer.reason}"
         outbox.tell(line, to=to, about=invoice, must_act=True, by=by)
     else:
-        context = {"share": share, "invoice": invoice, "facts": facts(invoice)}
+        context = {"share": share, "invoice": invoice, "facts": invoice.facts()}
         outbox.send("ledger/shares/emails/queried", to=to, about=invoice, by=by, **context)
 
 

@@ -247,3 +247,12 @@ def test_an_award_that_is_paid_while_the_first_day_moves_keeps_its_days(money, c
 
     assert Budget.objects.get().first_day == date(2027, 9, 1)
     assert set(award.instalments.values_list("due_on")) == days
+
+
+def test_a_budget_that_is_too_small_for_its_reserve_says_so(money, cast):
+    money.award(money.request(), by=cast.organiser)
+    budget = Budget.objects.get()
+    budget.amount_pence = 100_000
+
+    with pytest.raises(ValidationError, match=r"£1,000.00 is left in the reserve. Enter £2,000.00 or more, or lower"):
+        actions.change(budget, seen=budget.version, by=cast.officer)

@@ -1,5 +1,6 @@
 """An amount is the same on every page and in every file that shows it."""
 
+import re
 from datetime import date
 
 import pytest
@@ -183,3 +184,19 @@ def test_accruals_are_folded_away_until_the_last_month_of_the_year(seven, sign_i
 
     assert "Accruals" in words(page)
     assert ('<details class="govuk-details" open>' in page.text) == is_open
+
+
+def test_a_correction_does_not_call_its_difference_the_total(seven, read, emails_to):
+    correction = corrected(seven.issued(), seven, 175_000)
+
+    said = "The total changes by"
+    assert f"{said} £500.00 plus £100.00 VAT" in read(correction.get_absolute_url())
+    assert f"{said}: £500.00" in emails_to(seven.heads[1])[-1].text
+
+
+def test_an_earlier_posting_date_is_not_called_the_day_of_issue(seven, read):
+    invoice = actions.issue(
+        seven.agreed(invoiced_on=date(2026, 10, 1)), posting_on=date(2026, 10, 30), by=seven.organiser
+    )
+
+    assert re.search(r"issued 23 Nov[^,]*, with the posting date 30 Oct", read(invoice.get_absolute_url()))

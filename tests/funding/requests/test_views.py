@@ -6,6 +6,7 @@ from django.urls import reverse
 from funding.actions import set_up
 from funding.models import Budget, FundingRequest, Question
 from funding.questions import actions as questions
+from funding.requests.actions import send_back
 from tests import factories
 from tests.funding.conftest import WORDS
 from tests.pages import follow, hidden, pages_in, press, text, words
@@ -220,3 +221,13 @@ def test_a_request_for_advice_goes_to_the_panel_even_if_it_was_urgent_before(mon
     sign_in(cast.member).post(at("ask", money.budget), TYPED | {"kind": "advice", "is_urgent": "on"})
 
     assert FundingRequest.objects.get().round
+
+
+def test_a_school_can_answer_the_panel_after_the_budget_has_ended(money, cast, sign_in):
+    asks = send_back(money.request(), question="How often?", by=cast.organiser)
+    following = Budget(group=cast.cluster, name="Next", amount_pence=100)
+    following.first_day, following.last_day = money.budget.first_day, money.budget.last_day
+    set_up(following, by=cast.organiser)
+    Budget.objects.filter(pk=money.budget.pk).update(last_day="2027-01-01")
+
+    assert "you can still answer its panel" in words(sign_in(cast.member).get(at("write", asks)))
