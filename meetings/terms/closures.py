@@ -66,7 +66,7 @@ def as_they_were(schools, first, last):
     each council that one has left since `first`."""
     closed, days = by_school(schools, first, last), list(school_days.weekdays(first, last))
     earlier = {}
-    for school in schools:
+    for school in (each for each in schools if each.moved_on):
         for authority in {school.authority_id_on(day) for day in days} - {school.authority_id}:
             earlier.setdefault(authority, []).append(school)
     for authority, moved in earlier.items():

@@ -341,7 +341,7 @@ def test_a_monthly_recharge_shows_vat_only_to_a_school_that_pays_it(seven, email
     asked = emails_to(head)[-1]
     actions.issue(more, by=seven.organiser)
     for email in (asked, emails_to(head)[-1]):
-        assert {f"{b}’s share changes by {amount}", f"The total changes by: {amount}"} <= set(email.text.splitlines())
+        assert {f"{b}’s share changes by {amount}", f"Change to the total: {amount}"} <= set(email.text.splitlines())
     actions.cancel(more, reason="One day", by=seven.organiser)
     actions.cancel(invoice, reason="Not used", by=seven.organiser)
     assert {f"{b}’s share was: {amount}", f"Total: {amount}"} <= set(emails_to(head)[-1].text.splitlines())

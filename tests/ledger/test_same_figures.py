@@ -189,7 +189,7 @@ def test_accruals_are_folded_away_until_the_last_month_of_the_year(seven, sign_i
 def test_a_correction_does_not_call_its_difference_the_total(seven, read, emails_to):
     correction = corrected(seven.issued(), seven, 175_000)
 
-    said = "The total changes by"
+    said = "Change to the total"
     assert f"{said} £500.00 plus £100.00 VAT" in read(correction.get_absolute_url())
     assert f"{said}: £500.00" in emails_to(seven.heads[1])[-1].text
 
