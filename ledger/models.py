@@ -349,8 +349,8 @@ class SharedInvoice(models.Model):
 
     @property
     def total_label(self):
-        """A correction's `total` is only the difference."""
-        return "Change to the total" if self.corrects_id else "Total"
+        """A correction's `total` is only the difference, and so is that of its credit note."""
+        return "Change to the total" if (self.cancels or self).corrects_id else "Total"
 
     def why_too_early(self, day):
         """Why its recharges can't be posted or paid on `day`; empty if they can. A day may be some months before the

@@ -47,6 +47,7 @@ ABOUT_THE_PORTAL = re.compile(
     r"relay(?!\d| recipient)|authenticat|SendAsDenied|Exception:\w*Quota|Sender throttled|sending (quota|limit)", re.I
 )
 """A refusal that is about the portal, not the reader, such as "550 5.7.1 Unable to relay" or its daily limit."""
+ABOUT_THE_READER = re.compile(r"\b5\.1\.1\b|recipient address rejected: user unknown|no such user", re.I)
 ABOUT_THE_SENDER = re.compile(r"\b5\.7\.\d|\b5\.1\.[78]\b|sender", re.I)
 
 
@@ -164,7 +165,8 @@ def _is_bad_address(error):
     """Whether the mail server refuses the reader's address for good. At that step it may also refuse the sender."""
     if not (isinstance(error, SMTPRecipientsRefused) and _is_final(error)):
         return False
-    return not any(ABOUT_THE_SENDER.search(re.sub(r"\S+@\S+", "", str(why))) for _, why in error.recipients.values())
+    why = re.sub(r"\S+@\S+", "", " ".join(str(why) for _, why in error.recipients.values()))
+    return bool(ABOUT_THE_READER.search(why) or not ABOUT_THE_SENDER.search(why))
 
 
 def _is_about_the_portal(refusal):

@@ -37,6 +37,8 @@ class Script:
             return self._hang_up(server)
         if local == "no-relay":
             return "550 5.7.1 Unable to relay"
+        if local == "unknown":
+            return "550 5.7.1 No such user!"
         if local == "not-owned":
             return "553 5.7.1 Sender address rejected: not owned by user"
         if local.isdecimal():

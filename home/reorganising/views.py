@@ -141,7 +141,7 @@ def move_reorganisation(request, plan):
 
 def _asks_again(plan):
     if plan.asked_at and plan.has_come:
-        return ["Every council is asked to agree again once there’s another day"]
+        return ["Every council is asked to agree again when you choose a new day"]
     return ["If anything changes, every council is asked to agree again"] if plan.asked_at else []
 
 

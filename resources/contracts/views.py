@@ -30,6 +30,7 @@ JOINS_LATE = "Your school pays from this day. If it began earlier in the contrac
 STILL_PAYS = "Your school goes on paying the supplier for the others, unless an organiser changes who pays"
 STILL_RENEWS = "Schools will be told that it renews. If you’ve given notice, go back and clear the renewal day"
 STILL_REMINDS = "The reminders to give notice carry on. If you’ve given it, go back and clear that day too"
+STILL_RUNS = "Schools pay until its last day. If you’ve given notice, go back and enter the day on which it now ends"
 LEAVING_EARLY = "The group has signed until {}. A school that leaves earlier still owes for the days that are left"
 
 
@@ -151,9 +152,9 @@ def change_contract(request, contract):
             if contract.members.invoiced_beyond(new.ends_on).exists():
                 happens.append("Schools were invoiced for longer. If the supplier refunds it, correct that invoice")
             happens += [OWES_LESS.format(each.school) for each in contract.leavers_owing_beyond(new.ends_on)]
-        if contract.renews_on and not new.renews_on and new.has_notice_ahead:
-            rows.append(("Last day to give notice", dates.day(new.notice_on)))
-            happens.append(STILL_REMINDS)
+        for row, what in _left_after_notice(new, contract):
+            rows.append(row)
+            happens.append(what)
         if new.starts_on < contract.starts_on and contract.members.exists():
             rows.append(("First day", f"{dates.day(new.starts_on)}, instead of {dates.day(contract.starts_on)}"))
             happens.append("Schools that have joined keep their own first days, and owe nothing for the days before")
@@ -190,6 +191,15 @@ def _changes_what_was_invoiced(contract, before):
     has_other_terms = (contract.payer, contract.vat_percent or 0) != (before.payer, before.vat_percent or 0)
     invoiced = before.members.invoiced_beyond(timezone.localdate())
     return before.payer and (has_other_terms or contract.starts_on != before.starts_on) and invoiced.exists()
+
+
+def _left_after_notice(new, contract):
+    """(row, what happens) for each day that someone who clears the renewal day has probably forgotten to change."""
+    if contract.renews_on and not new.renews_on:
+        if new.has_notice_ahead:
+            yield ("Last day to give notice", dates.day(new.notice_on)), STILL_REMINDS
+        if contract.renews_on < new.ends_on == contract.ends_on:
+            yield ("Last day", dates.day(new.last_day)), STILL_RUNS
 
 
 def _what_follows_another_payer(contract, before):

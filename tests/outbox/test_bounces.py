@@ -13,7 +13,7 @@ from clusters.permissions.table import Job
 from meetings.calendars import replies
 from outbox import bounces
 from outbox.delivery import deliver, message_of, trouble
-from outbox.models import Email
+from outbox.models import BAD_ADDRESS, Email
 from tests import factories
 from tests.pages import text, words
 
@@ -192,6 +192,7 @@ def test_an_officer_sees_that_a_head_teachers_address_fails_until_an_email_arriv
 
     assert people_page(cast, officer).count(warning) == 1
     assert warning not in people_page(cast, sign_in(cast.sbm))
+    assert "Your address isn’t accepting emails" in people_page(cast, sign_in(cast.member))
     Email.objects.create(recipient=cast.member, address=cast.member.email, subject="Again", body="Hello")
     deliver()
     assert warning not in people_page(cast, officer)
@@ -206,3 +207,17 @@ def test_a_head_teacher_sees_that_an_invitation_came_back(cast, sign_in):
     assert "dep@mosbank.example isn’t accepting emails. Withdraw" in people_page(cast, sign_in(cast.member))
     correct_address(User.objects.get(email="dep@mosbank.example"), "private@home.example")
     assert "accepting emails" not in people_page(cast, sign_in(cast.member))
+
+
+def test_an_officer_reads_that_an_invited_heads_address_is_wrong_only_if_it_is(cast, sign_in):
+    school = factories.school("Headless Primary School", authority=cast.ashworth)
+    post = people.offer(school, job=Job.HEAD, email="head@headless.example", name="Head", by=cast.officer)
+    officer, page = sign_in(cast.officer), reverse("clusters:without_head", args=[cast.ashworth.code])
+
+    Email.objects.update(state=Email.State.FAILED, last_error="553 5.7.1 Sender address rejected")
+    assert "The mail server didn’t take it" in text(officer.get(page))
+    Email.objects.update(last_error=BAD_ADDRESS)
+    assert "head@headless.example isn’t accepting emails" in text(officer.get(page))
+    correct_address(post.user, "private@home.example")
+    Email.objects.update(state=Email.State.FAILED)
+    assert "accepting emails" not in text(officer.get(page))

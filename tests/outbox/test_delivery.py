@@ -356,6 +356,7 @@ def test_the_daily_limit_raises_an_alarm_though_a_code_went_first(send, mail_ser
     ("mailbox", "why"),
     [
         ("550", "The address isn’t accepting emails."),
+        ("unknown", "The address isn’t accepting emails."),
         ("data-554", "The mail server didn’t take it."),
         ("not-owned", "The mail server didn’t take it."),
     ],

@@ -9,7 +9,7 @@ from django.utils import timezone
 from clusters.models import Post, School, Succession
 from clusters.people import actions as posts
 from clusters.permissions.table import Job
-from outbox.models import Email, label_of
+from outbox.models import BAD_ADDRESS, Email, label_of
 from tests import factories
 from tests.pages import queries, text
 
@@ -153,7 +153,7 @@ def test_an_address_that_takes_no_email_shows_next_to_its_school(cast, sign_in):
     page, client = f"/area/{cast.ashworth.code}/without-a-head/", sign_in(cast.officer)
     assert "Email didn’t arrive" not in text(client.get(page))
 
-    Email.objects.filter(about=label_of(post)).update(state=Email.State.FAILED)
+    Email.objects.filter(about=label_of(post)).update(state=Email.State.FAILED, last_error=BAD_ADDRESS)
 
     said = text(client.get(page))
     assert "Email didn’t arrive" in said

@@ -295,12 +295,15 @@ def test_every_council_hears_once_that_nothing_moved(county, tomorrow, sign_in, 
     assert "so nothing has moved" in words(sign_in(agreeing).get(east.get_absolute_url()))
 
 
-def test_nobody_is_asked_to_agree_until_there_is_another_day(county, tomorrow, emails_to):
+def test_nobody_is_asked_to_agree_until_there_is_another_day(county, tomorrow, emails_to, sign_in):
     plan = split(county, tomorrow, agreed=False)
     east, west = plan.parts.of_others().order_by("pk")
     officer = agree_for(east)
     midnight()
     before = len(emails_to(officer))
+    assert "when you choose a new day" in words(
+        sign_in(county.officer).get(reverse("move_reorganisation", args=[plan.pk]))
+    )
 
     actions.leave_out(west, by=county.officer)
     assert len(emails_to(officer)) == before

@@ -140,6 +140,7 @@ def test_shared_staff_before_and_after_a_move_in_one_month_get_a_recharge_each(c
     staff.charge(therapist)
 
     assert charged() == [(JOURNAL, 114_00), (INVOICE, 3 * 136_80)]
+    assert "from 14 January 2027" in Recharge.objects.get(route=INVOICE).invoice.title
 
 
 @pytest.fixture

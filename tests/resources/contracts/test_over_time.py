@@ -334,3 +334,16 @@ def test_whoever_clears_only_the_renewal_day_reads_that_the_reminders_carry_on(c
 def test_a_school_that_only_wants_no_renewal_reads_whom_to_tell(contract, member):
     with pytest.raises(ValidationError, match="If you don’t want it renewed, tell Head teacher of Brook Lane"):
         actions.owed(member, contract.last_day)
+
+
+def test_whoever_gives_notice_before_the_last_year_reads_that_schools_still_pay(cast, draft, sign_in):
+    contract = actions.record(draft(ends_on=date(2029, 9, 1)), schools=[], by=cast.organiser)
+    client, days = (
+        sign_in(cast.organiser),
+        day_in("renews_on", contract.renews_on) | day_in("notice_on", contract.notice_on),
+    )
+
+    checking = words(press(client, client.get(page("change_contract", contract)), **dict.fromkeys(days, "")))
+
+    assert "Schools pay until its last day" in checking
+    assert "31 August 2029" in checking
