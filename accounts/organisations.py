@@ -43,7 +43,7 @@ def has_connected(address):
 
 
 def is_first_account_of(user, sociallogin):
-    """Whether the account has the address of `user` and is nobody's yet, and they can sign in and have no other."""
+    """Whether `user` is active and has connected no account, and this one has their address and is nobody's yet."""
     account = sociallogin.account
     return (
         user.is_active

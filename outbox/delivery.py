@@ -165,13 +165,17 @@ def _is_bad_address(error):
     """Whether the mail server refuses the reader's address for good. At that step it may also refuse the sender."""
     if not (isinstance(error, SMTPRecipientsRefused) and _is_final(error)):
         return False
-    why = re.sub(r"\S+@\S+", "", " ".join(str(why) for _, why in error.recipients.values()))
+    why = " ".join(_without_addresses(why) for _, why in error.recipients.values())
     return bool(ABOUT_THE_READER.search(why) or not ABOUT_THE_SENDER.search(why))
 
 
 def _is_about_the_portal(refusal):
-    without_addresses = re.sub(r"\S+@\S+", "", str(refusal))  # one of them may have "relay" in it
-    return bool(ABOUT_THE_PORTAL.search(without_addresses))
+    return bool(ABOUT_THE_PORTAL.search(_without_addresses(refusal)))
+
+
+def _without_addresses(refusal):
+    """An address may have a word such as "relay" or "sender" in it."""
+    return re.sub(r"\S+@\S+", "", str(refusal))
 
 
 class OnOneLine(UnstructuredHeader):

@@ -8,12 +8,12 @@ from django.utils import timezone
 
 from clusters import members
 from clusters.models import Group, LocalAuthority, Post, School, Succession
+from clusters.people.emails import lost_invitations
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from clusters.schools.models import NAME_COLUMNS
 from common.guards import signed_in
 from common.pagination import page_of
-from outbox.models import Email, label_of
 
 # Two weeks leave room for an answer across a half-term holiday; longer, and a group would be without its organiser.
 UNANSWERED_AFTER = timedelta(days=14)
@@ -57,12 +57,9 @@ def without_head(request, authority):
     """Every school that has no head teacher on record."""
     page = page_of(School.objects.of_authority(authority).without_head(), request)
     heads = [*school.heads for school in page]
-    emails = Email.objects.about(*heads).order_by("pk").only("about", "address", "state", "last_error")
-    last = {email.about: email for email in emails}
+    lost = lost_invitations(heads)
     for head in heads:
-        email = last.get(label_of(head))
-        is_lost = email and email.state == Email.State.FAILED and email.address == head.user.email
-        head.lost_email = email if is_lost else None
+        head.lost_email = lost.get(head)
     return render(request, "clusters/area/without_head.html", {"authority": authority, "page": page})
 
 

@@ -191,11 +191,22 @@ def term_set(post, *, by):
     outbox.tell(line, to=[post.user], about=post.school, by=by)
 
 
+def lost_invitations(posts):
+    """{post: its last email} for those of `posts` whose last email failed, at their person's present address."""
+    emails = Email.objects.about(*posts).order_by("pk").only("about", "address", "state", "last_error")
+    last = {email.about: email for email in emails}
+    return {
+        post: email
+        for post in posts
+        if (email := last.get(label_of(post)))
+        and email.state == Email.State.FAILED
+        and email.address == post.user.email
+    }
+
+
 def with_bad_address(posts):
     """Those of `posts` whose last invitation, or whose person's last email, had a bad address. Two queries."""
-    said = ("about", "address", "recipient", "state", "last_error")
-    last = Email.objects.last_to([post.user_id for post in posts if post.accepted_at]).only(*said)
-    people = {email.recipient_id for email in last if email.has_bad_address}
-    invitations = Email.objects.about(*(post for post in posts if post.is_offered)).order_by("pk").only(*said)
-    refused = {email.about: email.has_bad_address and email.address for email in invitations}
-    return {post for post in posts if post.user_id in people or refused.get(label_of(post)) == post.user.email}
+    last = Email.objects.last_to([post.user_id for post in posts if post.accepted_at])
+    people = {email.recipient_id for email in last.only("recipient", "state", "last_error") if email.has_bad_address}
+    lost = lost_invitations([post for post in posts if post.is_offered])
+    return {post for post in posts if post.user_id in people or (post in lost and lost[post].has_bad_address)}

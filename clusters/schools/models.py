@@ -92,7 +92,7 @@ class SchoolQuerySet(ScopedQuerySet):
         return self.exclude(Exists(links.replacing())).exclude(status=School.Status.CLOSED)
 
     def move_to(self, authority, **values):
-        """Give them to `authority` from today. What they used before is charged as in the one that they leave."""
+        """Give them to `authority` from today. Earlier use is still charged under their old council."""
         days = Func("moved_on", Value(timezone.localdate()), function="array_append")
         left = Func("moved_from", "authority", function="array_append")
         return self.update(authority=authority, moved_on=days, moved_from=left, **values)

@@ -89,7 +89,7 @@ def to_send_by_council(groups):
     return _to_send(Budget.objects.filter(group__in=groups).paid_by_council())
 
 
-def paid_by_council(groups):
+def groups_paid_by_council(groups):
     """The ids of those `groups` for whose awards the council holds or owes money, even if the budget has ended."""
     budgets = Budget.objects.filter(group__in=groups).paid_by_council().with_sums().select_related("group")
     today, found, ended = timezone.localdate(), set(), []

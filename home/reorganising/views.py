@@ -21,7 +21,7 @@ from clusters.transfers import actions as transfers
 from common import dates
 from common.pages import checksum, form_page
 from common.wording import count, listed
-from funding.payments.actions import paid_by_council
+from funding.payments.actions import groups_paid_by_council
 from home.reorganising.actions import agree_transfer, part_that_loses
 from home.reorganising.forms import CouncilForm, DayForm, GroupsForm, TakeBackForm, count_open
 from partnerships.models import Notice
@@ -90,7 +90,7 @@ def reorganisation(request, plan):
 def _with_budgets(division):
     """`division`, whose moving parts get `funded_groups`: those whose awards the council pays."""
     if not division.plan.why_closed:
-        funded = paid_by_council([group for part in division.moving for group in part.its_groups])
+        funded = groups_paid_by_council([group for part in division.moving for group in part.its_groups])
         for part in division.moving:
             part.funded_groups = [group for group in part.its_groups if group.pk in funded]
     return division

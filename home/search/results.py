@@ -130,7 +130,7 @@ def _subject_of(typed):
 
 def _closest(word, known):
     """The one of `known` that is most like `word`, or else `word`. An accent is compared apart from its letter, so that
-    "mor" is close to "môr". A number that is nearly the same is another number."""
+    "mor" is close to "môr". Numbers are never corrected."""
     if word.isdecimal():
         return word
     spellings = {unicodedata.normalize("NFD", each): each for each in known}

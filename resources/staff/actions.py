@@ -335,15 +335,17 @@ def charge(shared):
     for (sharing, route), times in found.items():
         if any(each.net_pence for each in times.values()):  # an invoice of £0.00 would be refused
             by_school.setdefault((sharing.school, route), []).append((sharing, times))
-    twice = {school for school, number in Counter(school for school, _ in by_school).items() if number > 1}
+    recharges = Counter(school for school, _ in by_school)
     return [
-        _charge(shared, school, parts, after - DAY, is_part=school in twice) for (school, _), parts in by_school.items()
+        _charge(shared, school, parts, after - DAY, is_part=recharges[school] > 1)
+        for (school, _), parts in by_school.items()
     ]
 
 
 def _charge(shared, school, parts, last_day, *, is_part):
-    """The title of one that `is_part` of a month says from when it is."""
+    """If it `is_part` of a month, its title gives the first day."""
     first_day = min(each.first_day for _, times in parts for each in times.values())
+    when = f"from {first_day.day} {last_day:%B %Y}" if is_part else f"{last_day:%B %Y}"
     items = [
         {"text": _line(shared, time, each), "net_pence": each.net_pence, "vat_pence": each.vat_pence}
         for _, times in parts
@@ -356,7 +358,7 @@ def _charge(shared, school, parts, last_day, *, is_part):
         agreed_by={school: parts[-1][0].agreed_by},
         by=shared.shared_by,
         group=shared.group,
-        title=f"{shared.job_title}, {f'from {first_day.day} ' if is_part else ''}{last_day:%B %Y}",
+        title=f"{shared.job_title}, {when}",
         weights_source="the timetable that both schools agreed",
         used_on=first_day,
         invoiced_on=last_day,

@@ -101,7 +101,7 @@ class Total:
     net_pence: int = 0
     vat_pence: int = 0
     vat_to_pay_pence: int = 0
-    """Without that of visits which it pays by journal."""
+    """Leaves out visits that it pays for by journal."""
     first_day: date | None = None
 
     def add(self, visit, sharing):
