@@ -146,6 +146,17 @@ def _closed_on_deadlines(form):
     return closures.page_to_check(course.schools(), *days)
 
 
+def _check_change(form):
+    """The same, and also if the course gets more places than its sessions hold."""
+    course, page = form.instance, _closed_on_deadlines(form)
+    is_raised = course.maximum > form.initial["maximum"]
+    if not (is_raised and (warnings := too_little_room(course, course.sessions.not_cancelled()))):
+        return page
+    if page:
+        return page | {"warnings": page["warnings"] + warnings}
+    return {"title": "Check the places", "warnings": warnings}
+
+
 @requires(Permission.COURSE_RUN, on=Course)
 def open_(request, course):
     """Open a course for places, once one has seen who is told."""
@@ -220,7 +231,7 @@ def change(request, course):
         ),
         lambda form: actions.change(form.instance, seen=form.seen, by=request.user),
         title="Change the course",
-        check=_closed_on_deadlines,
+        check=_check_change,
         button="Save",
         lead=told,
         happens=days_to_cancel("If the price rises", course) if course.opened_at else [],

@@ -496,3 +496,20 @@ def test_a_course_that_nobody_confirmed_is_asked_about_in_the_past(cast, course,
 
     assert "Did it take place?" in shown
     assert "If nobody else comes, a place" not in shown
+
+
+@pytest.mark.parametrize(("maximum", "is_warned"), [(11, False), (12, False), (13, True)])
+def test_the_organiser_is_warned_before_a_course_gets_more_places_than_its_sessions_hold(
+    cast, draft, on, sign_in, maximum, is_warned
+):
+    course = actions.commission(draft(maximum=12), sessions=[on(14), on(21)], by=cast.organiser)
+    course.sessions.update(capacity=5)
+    client = sign_in(cast.organiser)
+
+    answer = press(client, client.get(page("change", course)), maximum=maximum)
+
+    assert ("The course has 13 places, but its sessions have room for only 10." in text(answer)) is is_warned
+    assert fresh(course).maximum == (12 if is_warned else maximum)
+    if is_warned:
+        press(client, answer, "save")
+        assert fresh(course).maximum == 13

@@ -107,7 +107,7 @@ def names(request, course):
         lead=str(course),
         happens=[course.terms_of_cancelling] if row.held < len(form.places) else [],
         refusal=course.why_closed or (refusal if course.opened_at else BEING_PREPARED),
-        done=lambda places: _who_goes(places, course),
+        done=lambda places: _who_goes(places, course, row.school),
         back=f"{course.get_absolute_url()}?school={row.school.pk}",
         back_name=course,
         shows=(course.price_and_terms, NEW_TERMS),
@@ -116,12 +116,13 @@ def names(request, course):
     )
 
 
-def _who_goes(places, course):
-    """ "Saved. Going: Ann Lee; Sam Fox, caretaker."."""
+def _who_goes(places, course, school):
+    """ "Saved. Going: Ann Lee; Sam Fox, caretaker.": everyone from `school`, also if only some `places` changed."""
     named = [place for place in places if place.is_named]
     if not named:
         return "Saved." if places else "Nothing changed."
-    said = f"Saved. Going: {'; '.join(place.who for place in named)}."
+    going = [place.who for place in course.places.held().of_school(school).by_school() if place.is_named]
+    said = f"Saved. Going: {'; '.join(going)}."
     without = [place.who for place in named if place.is_held and not place.session]
     sessions = list(course.sessions.open().with_taken()) if without else []
     if any(session.room_left for session in sessions):

@@ -151,6 +151,12 @@ def test_people_are_reminded_90_and_30_days_before_notice_and_on_the_renewal_day
     assert reminders(third) == reminders(cast.outsider) == reminders(cast.governor) == []
 
 
+def test_the_reminder_says_where_notice_is_recorded(cast, member, reminders, emails_to):
+    reminders(cast.organiser, "2027-03-02")
+
+    assert "records it on the contract’s page" in " ".join(emails_to(cast.organiser)[-1].text.split())
+
+
 def test_a_closed_group_is_not_said_to_add_the_next_contract(cast, member, reminders, emails_to):
     close(cast.cluster, reason="Merged", by=cast.officer)
 

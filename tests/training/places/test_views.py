@@ -443,3 +443,14 @@ def test_a_school_that_waits_is_offered_another_place(cast, opened, on, sign_in)
     assert "Join the waiting list" not in shown
     assert "Need another place?" in shown
     assert "Ask for another place" in shown
+
+
+def test_after_naming_one_more_the_page_lists_everyone_who_is_going(cast, course, sign_in):
+    client = sign_in(cast.sbm)
+    press(client, client.get(page("names", course)), person_new0="else", typed_new0="Sam Fox")
+    form = client.get(page("names", course))
+    (empty,) = [key for key in form.context["form"].places if key.startswith("new")]
+
+    saved = press(client, form, **{f"person_{empty}": "else", f"typed_{empty}": "Ann Lee"})
+
+    assert "Saved. Going: Sam Fox; Ann Lee." in text(saved)
