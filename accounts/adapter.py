@@ -30,6 +30,7 @@ from outbox import actions as outbox
 
 logger = logging.getLogger(__name__)
 
+NOT_THEIR_ADDRESS = "The account isn’t connected. You sign in here as {address}, which isn’t an address of {name}."
 ERROR_CODES = re.compile(r"\b(?:invalid_(?:client|grant|request|scope)|unauthorized_client|AADSTS\d{1,8})\b")
 """Those of OAuth, and Microsoft's own."""
 
@@ -211,9 +212,17 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
 
     def pre_social_login(self, request, sociallogin):
         """Whoever connects an account confirms who they are first, then starts again. allauth would keep the account,
-        which may be a passer-by's, and connect it when the owner next confirms anything."""
-        is_connecting = sociallogin.state.get("process") == AuthProcess.CONNECT
-        if is_connecting and get_adapter().is_reauthentication_required(app="allauth.socialaccount"):
+        which may be a passer-by's, and connect it when the owner next confirms anything.
+
+        An organisation's domains count here too: an officer who is a school's governor would otherwise let whoever runs
+        its directory in."""
+        if sociallogin.state.get("process") != AuthProcess.CONNECT or request.user.is_anonymous:
+            return
+        if not organisations.may_vouch_for(request.user.email, sociallogin):
+            name = organisations.name_of_provider(sociallogin.account)
+            messages.warning(request, NOT_THEIR_ADDRESS.format(name=name, address=request.user.email))
+            raise ImmediateHttpResponse(redirect("socialaccount_connections"))
+        if get_adapter().is_reauthentication_required(app="allauth.socialaccount"):
             confirm = reverse("account_reauthenticate", query={"next": reverse("socialaccount_connections")})
             messages.info(request, "The account isn’t connected yet. Confirm that it’s you, then connect it again.")
             raise ImmediateHttpResponse(redirect(confirm))

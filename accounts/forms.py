@@ -10,9 +10,8 @@ from allauth.socialaccount import forms as social_forms
 from django import forms
 from django.contrib.auth.password_validation import validate_password
 
-from accounts import actions, attempts
+from accounts import actions, attempts, organisations
 from accounts.models import User
-from accounts.organisations import addresses_at
 from common.forms import OWN_NAME
 from common.validators import refuse_invisible, refuse_links
 
@@ -147,8 +146,14 @@ class NewAddressCodeForm(ConfirmEmailVerificationCodeForm):
 
 
 class DisconnectForm(social_forms.DisconnectForm):
-    """Names each account by its address. allauth gives them all the name of their owner here."""
+    """Names each account by its organisation and address. allauth gives them all the name of their owner here, and
+    fails on those of an organisation that was removed from the settings."""
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields["account"].label_from_instance = lambda account: ", ".join(addresses_at(account)) or str(account)
+        self.accounts = self.fields["account"].queryset = organisations.accounts_of(self.request.user)
+        self.fields["account"].label_from_instance = self._label
+
+    def _label(self, account):
+        addresses = ", ".join(organisations.addresses_at(account)) or account
+        return f"{organisations.name_of_provider(account)}: {addresses}"

@@ -53,6 +53,16 @@ def is_first_account_of(user, sociallogin):
     )
 
 
+def accounts_of(user):
+    """The connected accounts of `user` at the organisations that can still sign people in."""
+    return user.socialaccount_set.filter(provider__in=_providers())
+
+
+def name_of_provider(account):
+    """What the sign-in page calls the organisation of `account`."""
+    return account.get_provider().app.name
+
+
 def _providers():
     return [organisation["provider_id"] for organisation in settings.ORGANISATIONS]
 
@@ -67,8 +77,12 @@ def has_confirmed_two_steps(sociallogin):
 
 def has_second_factor(user):
     """Whether `user` used a second factor when they last signed in at one of their organisations. One query."""
-    accounts = user.socialaccount_set.filter(provider__in=_providers())
-    return any(has_confirmed_two_steps(SocialLogin(account=account)) for account in accounts)
+    return bool(accounts_with_second_factor(user))
+
+
+def accounts_with_second_factor(user):
+    """Those with which `user` used one when they last signed in there."""
+    return [account for account in accounts_of(user) if has_confirmed_two_steps(SocialLogin(account=account))]
 
 
 def addresses_at(account):

@@ -3,7 +3,7 @@
 from allauth.account.signals import email_changed, login_code_rejected, password_reset, user_logged_in
 from allauth.mfa.models import Authenticator
 from allauth.mfa.signals import authentication_failed, authenticator_added, authenticator_used
-from allauth.socialaccount.signals import social_account_removed
+from allauth.socialaccount.signals import social_account_added, social_account_removed
 from django.contrib import messages
 from django.contrib.auth.signals import user_logged_out
 from django.dispatch import receiver
@@ -33,6 +33,13 @@ def connect_first_account(sender, *, request, user, sociallogin=None, **kwargs):
     for this would do it before their second step, even if they then fail it."""
     if sociallogin and not sociallogin.account.pk and organisations.is_first_account_of(user, sociallogin):
         sociallogin.connect(request, user)
+
+
+@receiver(social_account_added)
+def trust_second_factor_of_new_account(sender, *, request, sociallogin, **kwargs):
+    """Whoever has just used their organisation's second factor to connect an account needn't sign in with it again."""
+    if organisations.has_confirmed_two_steps(sociallogin):
+        request.session[TWO_STEP_CONFIRMED] = True
 
 
 @receiver(user_logged_out)

@@ -143,7 +143,8 @@ def _has_used_own(request):
 def _use_organisation(request):
     is_way_back = request.resolver_match.view_name == "openid_connect_callback"  # which works only once
     again = f"{reverse('account_login')}?{urlencode({'next': reverse('home') if is_way_back else _wanted(request)})}"
-    page = {"again": again, "typed": what_was_typed(request)}
+    names = map(organisations.name_of_provider, organisations.accounts_with_second_factor(request.user))
+    page = {"again": again, "typed": what_was_typed(request), "names": sorted(set(names))}
     return render(request, "accounts/use_organisation.html", page, status=403)
 
 

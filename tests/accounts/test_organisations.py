@@ -257,6 +257,7 @@ def test_a_stolen_password_does_not_replace_the_second_factor_of_an_organisation
         assert "Sign in with your organisation’s account" in text(thief.get(page))
     for page in ("/account/2fa/totp/activate/", "/account/3rdparty/", "/account/oidc/council/login/?process=connect"):
         assert thief.post(page).status_code == 403
+    assert "Sign in again with your Northmoor Council account" in text(thief.get("/"))
     assert "With your organisation" in text(own.get("/account/settings/"))
     assert own.get("/account/2fa/totp/activate/").status_code == 200
 
@@ -542,3 +543,41 @@ def test_the_organisations_button_in_a_second_tab_says_who_is_signed_in(head, pr
     browser.force_login(head)
 
     assert "You’re already signed in" in words(browser.post("/account/oidc/council/login/", follow=True))
+
+
+def connect(client, person):
+    """Sign in with a password, then connect an account under "Your account"."""
+    client.post("/account/login/", {"login": person.email, "password": factories.PASSWORD})
+    return go_there_and_back(client, "/account/oidc/council/login/?process=connect")
+
+
+@pytest.mark.parametrize(("domain", "is_connected"), [("mossbank.example", True), ("trust.example", False)])
+def test_an_account_is_connected_only_for_someone_in_the_organisations_domains(
+    client, head, provider, domain, is_connected
+):
+    provider(domains=[domain], email=f"governor@{domain}", **VOUCHED_FOR)
+
+    page = text(connect(client, head))
+
+    assert SocialAccount.objects.exists() is is_connected
+    assert (f"Northmoor Council: governor@{domain}" in page) is is_connected
+    assert ("which isn’t an address of Northmoor Council" in page) is not is_connected
+
+
+def test_the_second_factor_that_was_used_to_connect_an_account_counts_at_once(client, head, provider):
+    provider(email=head.email, amr=["mfa"], **VOUCHED_FOR)
+
+    connect(client, head)
+
+    assert client.get("/account/email/").status_code == 200
+
+
+def test_an_account_at_an_organisation_that_was_removed_is_not_offered(client, head, provider):
+    provider(email=head.email, **VOUCHED_FOR)
+    press(client)
+    gone = SocialAccount.objects.create(user=head, provider="trust", uid="5", extra_data={"id_token": {"email": "a@t"}})
+
+    page = client.post(reverse("socialaccount_connections"), {"account": gone.pk})
+
+    assert list(page.context["form"].errors) == ["account"]
+    assert "a@t" not in text(page)
