@@ -47,8 +47,9 @@ ABOUT_THE_PORTAL = re.compile(
     r"relay(?!\d| recipient)|authenticat|SendAsDenied|Exception:\w*Quota|Sender throttled|sending (quota|limit)", re.I
 )
 """A refusal that is about the portal, not the reader, such as "550 5.7.1 Unable to relay" or its daily limit."""
-ABOUT_THE_READER = re.compile(r"\b5\.1\.1\b|recipient address rejected: user unknown|no such user", re.I)
-ABOUT_THE_SENDER = re.compile(r"\b5\.7\.\d|\b5\.1\.[78]\b|sender", re.I)
+ABOUT_THE_READER = re.compile(r"\b5\.1\.1\b|recipient address rejected: (user unknown|unknown user)|no such user", re.I)
+ABOUT_THE_SENDER = re.compile(r"sender (address rejected|verify failed)", re.I)
+ABOUT_SOMETHING_ELSE = re.compile(r"\b5\.7\.\d|\b5\.1\.[78]\b|\b5\.3\.4\b|sender|\bhelo\b|\bIP\b", re.I)
 
 
 @shared_task(expires=15, time_limit=1800)
@@ -166,7 +167,9 @@ def _is_bad_address(error):
     if not (isinstance(error, SMTPRecipientsRefused) and _is_final(error)):
         return False
     why = " ".join(_without_addresses(why) for _, why in error.recipients.values())
-    return bool(ABOUT_THE_READER.search(why) or not ABOUT_THE_SENDER.search(why))
+    if ABOUT_THE_SENDER.search(why):  # it may be the sender who is an unknown user
+        return False
+    return bool(ABOUT_THE_READER.search(why) or not ABOUT_SOMETHING_ELSE.search(why))
 
 
 def _is_about_the_portal(refusal):

@@ -41,6 +41,10 @@ class Script:
             return "550 5.7.1 No such user!"
         if local == "not-owned":
             return "553 5.7.1 Sender address rejected: not owned by user"
+        if local == "sender-unknown":
+            return "550 5.1.1 <portal@council.example>: Sender address rejected: User unknown"
+        if local == "listed":
+            return "550 Your IP is on a block list"
         if local.isdecimal():
             return f"{local} The mailbox answers {local}"
         if local == "greylisted" and address not in self.greylisted:

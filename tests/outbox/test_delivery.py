@@ -359,6 +359,8 @@ def test_the_daily_limit_raises_an_alarm_though_a_code_went_first(send, mail_ser
         ("unknown", "The address isn’t accepting emails."),
         ("data-554", "The mail server didn’t take it."),
         ("not-owned", "The mail server didn’t take it."),
+        ("sender-unknown", "The mail server didn’t take it."),
+        ("listed", "The mail server didn’t take it."),
     ],
 )
 def test_a_refusal_is_put_in_plain_words(send, mail_server, mailbox, why):
