@@ -344,7 +344,7 @@ class SharedInvoice(models.Model):
 
     def facts(self):
         """What is shown of it everywhere."""
-        found = facts(self, but=("into_fund", "how_it_is_split") if self.is_payout else ())
+        found = facts(self, but=("into_fund", "how_it_is_split", "delivered_on") if self.is_payout else ())
         return [replace(fact, label=self.total_label) if fact.name == "total" else fact for fact in found]
 
     @property

@@ -130,10 +130,12 @@ def pay(budget, *, by):
     owed = Counter()
     for each in due:
         owed[each.school] -= each.pence
-    (term,) = terms_from(budget.group.authority, max(each.due_on for each in due), 1)
+    due_on = max(each.due_on for each in due)
+    (term,) = terms_from(budget.group.authority, due_on, 1)
     invoice = SharedInvoice(
         group=budget.group,
         title=f"{budget}, {term.name.lower()}",
+        delivered_on=due_on,  # so that it counts in that year, however late it is paid
         net_pence=sum(owed.values()),
         vat_pence=0,
         split=SharedInvoice.Split.EXACT,

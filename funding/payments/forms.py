@@ -19,7 +19,7 @@ class MoveForm(forms.Form):
         self.fields["school"].choices = [
             ("", "Choose one"),
             *self.schools.items(),
-            ("none", "None: it can be awarded again"),
+            ("none", "None: it goes back into the budget"),
         ]
 
     def clean_school(self):

@@ -306,3 +306,23 @@ def test_who_is_told_when_a_school_cancels_what_it_received(money, cast, sign_in
     for person in (holder, cast.organiser):
         assert "£1,000.00 was already paid, and is to be refunded" in news_to(person)[-1]
     assert "Pay £1,000.00 back to SEND money." in emails_to(cast.member)[-1].text
+
+
+def test_a_school_whose_payment_is_cancelled_reads_that_its_award_stands(money, cast, emails_to):
+    money.award(money.request(), by=cast.organiser)
+
+    ledger.cancel(actions.pay(money.budget, by=cast.organiser), reason="Too soon", by=cast.organiser)
+
+    said = " ".join(emails_to(cast.member)[-1].text.split())
+    assert "The award stands" in said
+    assert "no longer owed" not in said
+
+
+def test_an_instalment_that_is_paid_after_the_years_end_is_an_accrual(money, cast, time_machine, sign_in):
+    money.award(money.request(terms=1), by=cast.organiser)
+    time_machine.move_to("2027-04-06T09:00Z")
+
+    invoice = actions.pay(money.budget, by=cast.organiser)
+
+    page = words(sign_in(cast.member).get(reverse("ledger:statement", args=[cast.moss_bank.pk]), {"year": "2026-04"}))
+    assert invoice.title in page.partition("Accruals")[2]
