@@ -124,12 +124,16 @@ class Succession(models.Model):
         return reverse("clusters:succession", kwargs={"pk": self.pk})
 
     @property
+    def is_split(self):
+        return self.link_type.endswith(SPLIT)
+
+    @property
     def split_off_earlier(self):
         """Whether the new school of a split was open beside the old one, well before that closes."""
         opened_on, closes_on = self.successor.opened_on, self.predecessor.closes_on
-        return self.link_type.endswith(SPLIT) and bool(opened_on and closes_on) and opened_on <= closes_on - JUST_BEFORE
+        return self.is_split and bool(opened_on and closes_on) and opened_on <= closes_on - JUST_BEFORE
 
     def leaves_open(self, school):
         """Whether the register says that the old `school`, as it is or was, splits, and nothing of its closing. Other
         links end the old school even while it's shown as open: the register can be months late."""
-        return self.link_type.endswith(SPLIT) and school.status == School.Status.OPEN and not school.closes_on
+        return self.is_split and school.status == School.Status.OPEN and not school.closes_on

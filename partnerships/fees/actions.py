@@ -1,7 +1,7 @@
 """Set what members pay, and collect a year's fee as one invoice into the partnership's fund."""
 
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, timedelta
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -16,6 +16,8 @@ from ledger.funds.actions import open_fund
 from ledger.models import Fund, Share, SharedInvoice
 from partnerships import years
 from partnerships.fees.models import Fee, FeeScheme
+
+A_YEAR = timedelta(days=365)
 
 
 @transaction.atomic
@@ -76,7 +78,9 @@ def bill_of(partnership, year):
     scheme = FeeScheme.objects.of_partnership(partnership)
     if scheme is None:
         raise ValidationError("Set what members pay first.")
-    memberships = partnership.memberships.not_ended().with_members()
+    lately = partnership.memberships.exclude(ends_on__lt=timezone.localdate() - A_YEAR).with_members()
+    memberships = [each for each in lately if not each.is_over]
+    closed = [each.school for each in lately if each.is_over and each.ended_with_school]
     today = {each.school for each in memberships if not each.is_to_come}
     staying = [each for each in memberships if not each.ends_on or each.ends_on > date(year, 9, 1)]
     in_year = dict.fromkeys(
@@ -87,7 +91,10 @@ def bill_of(partnership, year):
     former = Succession.objects.former_schools([each.pk for each in joining])
     paid_for = {former.get(each.pk) for each in joined}  # an academy, under its old name
     joining = [each for each in joining if each.pk not in paid_for]
+    joining += [each for each in _awaited_academies(closed) if each not in in_year]
     schools = [member for member in joined if not member.is_partner]
+    if scheme.pupil_pence:
+        _count_as_before([school for school in schools if school.pupils is None])
     partners = members.budget_holders_by_school([member for member in joined if member.is_partner])
     uncounted = [str(school) for school in schools if scheme.pupil_pence and school.pupils is None]
     if uncounted:
@@ -102,6 +109,23 @@ def bill_of(partnership, year):
     left_out = [partner for partner, people in partners if scheme.partner_pence and not people]
     dates = [school.census_on for school in schools if scheme.pupil_pence and school.census_on]
     return Bill(scheme, amounts, left_out, min(dates, default=None), joining)
+
+
+def _awaited_academies(closed):
+    """Those that follow the `closed` schools, while no officer has confirmed that."""
+    links = Succession.objects.undecided().filter(predecessor__in=closed).exclude(successor=None)
+    return list(dict.fromkeys(link.successor for link in links.for_listing()))
+
+
+def _count_as_before(schools):
+    """Give `schools`, without saving, the pupils of those that they replace: a new academy has none in the register
+    until its first census. Nothing says how many went to each half of a split."""
+    links = list(Succession.objects.confirmed().filter(successor__in=schools).select_related("predecessor"))
+    for school in schools:
+        own = [link for link in links if link.successor_id == school.pk]
+        if own and all(link.predecessor.pupils is not None and not link.is_split for link in own):
+            school.pupils = sum(link.predecessor.pupils for link in own)
+            school.census_on = min(filter(None, (link.predecessor.census_on for link in own)), default=None)
 
 
 def years_to_collect(partnership):

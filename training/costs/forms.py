@@ -3,10 +3,11 @@
 from django import forms
 from django.utils import timezone
 
+from clusters.models import School
 from common.forms import Choice, DateField, PoundsField, VatField
 from common.validators import refuse_unlikely
 from ledger.models import SharedInvoice
-from ledger.shares.table import MOST_VAT
+from ledger.shares.table import MOST_VAT, former_members
 from training.costs.actions import ATTENDED, BOOKED
 
 BY_ATTENDANCE = ATTENDED, Choice("By places attended", "Only people marked as having attended count")
@@ -47,7 +48,8 @@ class CostForm(forms.Form):
 
     def __init__(self, *args, course, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields["payer"].queryset = course.schools()
+        payers = [*course.schools(), *former_members(course.group)]  # one may have paid before it became an academy
+        self.fields["payer"].queryset = School.objects.filter(pk__in=[each.pk for each in payers])
         if hasattr(course, "event"):
             self.fields["split"].choices = SPLITS_OF_EVENT
             self.fields["invoiced_on"].label = "Date of the event"

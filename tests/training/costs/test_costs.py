@@ -9,11 +9,12 @@ from django.urls import reverse
 from home.actions import close_group
 from ledger import actions as ledger
 from ledger.corrections.forms import CorrectionForm
-from ledger.models import SharedInvoice
+from ledger.models import PaidLine, SharedInvoice
 from ledger.shares.actions import agree
 from ledger.shares.table import key_of
 from outbox.models import label_of
 from tests import factories
+from tests.closing import converts
 from tests.pages import confirm, press, send, text, today_in
 from tests.training.changing import change, change_session, name
 from training import actions
@@ -371,3 +372,15 @@ def test_a_school_that_moves_up_after_the_cost_was_shared_is_not_promised_free_c
     places.cancel(first, by=cast.organiser)
 
     assert "The cost has already been shared, so ask the organiser" in emails_to(cast.sbm)[-1].body
+
+
+def test_a_school_that_has_become_an_academy_since_can_be_the_one_that_paid(cast, course, reserve, sign_in, now):
+    reserve(cast.brook_lane)
+    converts(cast.moss_bank, by=cast.officer)
+    now.move_to("2027-01-15T09:00Z")
+    client = sign_in(cast.organiser)
+    typed = {"net_pence": "1250", "vat_pence": "0", "split": "places", **today_in("invoiced_on")}
+
+    confirm(client, send(client, reverse("training:share_cost", args=[course.pk]), **typed, payer=cast.moss_bank.pk))
+
+    assert [line.school for line in PaidLine.objects.all()] == [cast.moss_bank]
