@@ -47,10 +47,11 @@ def invoice_contracts(after=0):
 
 @shared_task(expires=3600)
 def warn_of_closures():
-    """Warn schools of bookings for after the lender has closed, and of cover for after either school has."""
+    """Warn schools of bookings and cover for after either school has closed."""
     if tasks.is_daytime():
-        booked = Booking.objects.after_owner_closes().values("resource")
-        tasks.for_each(Resource.objects.filter(pk__in=booked), bookings.warn_of_closure)
+        booked = Booking.objects.values("resource")
+        affected = booked.after_owner_closes().union(booked.after_school_closes())
+        tasks.for_each(Resource.objects.filter(pk__in=affected), bookings.warn_of_closure)
         tasks.for_each(CoverRequest.objects.whose_lender_closes(), cover.warn_of_closure)
         tasks.for_each(CoverRequest.objects.whose_school_closes(), cover.warn_of_closure)
 

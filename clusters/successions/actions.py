@@ -246,6 +246,25 @@ def follow_changes(before, *, report, by):
             report.add("note", text, urn=school.urn)
             to = [*members.officers_of(school.authority), *members.leaders_of(school)]
             outbox.tell(text, to=to, about=school, must_act=True, by=by)
+    _say_what_stopped(before, by=by)
+
+
+def _say_what_stopped(before, *, by):
+    """Tell the leaders and groups of each school that is still open, though the last day that it had `before` has
+    passed. What ended then isn't brought back: the other schools may have made other plans."""
+    today = timezone.localdate()
+    passed = [pk for pk, was in before.items() if was.closes_on and was.closes_on < today]
+    for school in School.objects.open().filter(pk__in=passed).exclude(closes_on__lt=today):
+        was = before[school.pk]
+        if was.is_closed or school.successions.confirmed().exists():
+            text = (
+                f"{school} is still open, but the portal had {short_day(was.closes_on)} as its last day. Any contracts, "
+                "shared staff, cover and lending that stopped then don’t start again by themselves, and nothing is "
+                "charged for them. Please agree with the other schools what to set up again"
+            )
+            groups = [each.group for each in school.memberships.not_ended().select_related("group")]
+            to = [*members.leaders_of(school), *(person for group in groups for person in members.organisers(group))]
+            outbox.tell(text, to=to, about=school, must_act=True, by=by)
 
 
 def _follow(link, school_before, successor_before, *, by):

@@ -39,7 +39,7 @@ def succession(request, succession):
         lambda form: actions.confirm(succession, **form.cleaned_data, by=request.user),
         title=f"Does {successor} split from {school}?" if plan.stays_open else f"Is {school} followed by {successor}?",
         about="clusters/successions/_about.html",
-        warnings=[] if decided_at else [*_points_back(succession), *_shared_jobs(plan), *_not_accepted(school, plan)],
+        warnings=[] if decided_at else _warnings(succession, plan),
         happens=[
             *_if_confirmed(school, plan),
             "If you dismiss it, nothing moves, and a closed school leaves its groups"
@@ -91,6 +91,17 @@ def _if_confirmed(school, plan):
         "Places on courses and panels, bookings and awards don’t move. The groups’ organisers are told. Places and "
         "bookings that are still to come when the old school’s leaders have left are cancelled",
     ]
+
+
+def _warnings(succession, plan):
+    school = succession.predecessor
+    warnings = [*_points_back(succession), *_shared_jobs(plan), *_not_accepted(school, plan)]
+    if not (school.closes_on or plan.stays_open):
+        warnings.append(
+            f"The register gives no last day for {school} yet. Until you import one that does, its contracts, shared "
+            "staff and what it lends carry on, and are charged as before."
+        )
+    return warnings
 
 
 def _points_back(succession):

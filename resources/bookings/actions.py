@@ -127,21 +127,27 @@ def cancel_with_school(booking):
 
 @transaction.atomic
 def warn_of_closure(resource):
-    """Tell those who have booked `resource` for after its school's last day, in time to find something else."""
+    """Tell those who have booked `resource` for after its school's last day, in time to find something else, and those
+    who have booked it for after their own."""
     Resource.objects.locked(resource)
-    affected = defaultdict(list)
-    for booking in Booking.objects.after_owner_closes().filter(resource=resource).for_guard().order_by("starts_at"):
-        affected[booking.school_id, booking.booked_by_id].append(booking)
-    for bookings in affected.values():
-        emails.owner_closes(bookings)
+    bookings = Booking.objects.filter(resource=resource).for_guard().order_by("starts_at")
+    for theirs in _by_booker(bookings.after_owner_closes()):
+        emails.owner_closes(theirs)
+    for theirs in _by_booker(bookings.after_school_closes()):
+        emails.school_closes(theirs)
+
+
+def _by_booker(bookings):
+    """`bookings` in lists: those that one person made of one resource for one school."""
+    found = defaultdict(list)
+    for booking in bookings:
+        found[booking.resource_id, booking.school_id, booking.booked_by_id].append(booking)
+    return found.values()
 
 
 def warn_of_closed_days(school, closed, *, by):
     """Tell the schools that have booked something of `school` for a day on which it's closed now: {day: why}."""
-    together = defaultdict(list)
-    for booking in Booking.objects.of_others_on(closed, school).order_by("starts_at"):
-        together[booking.resource_id, booking.school_id, booking.booked_by_id].append(booking)
-    for bookings in together.values():
+    for bookings in _by_booker(Booking.objects.of_others_on(closed, school).order_by("starts_at")):
         emails.closed_those_days(bookings, closed[dates.in_london(bookings[0].starts_at).date()], by=by)
 
 

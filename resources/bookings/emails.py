@@ -112,6 +112,15 @@ def owner_closes(bookings):
     outbox.send("resources/bookings/emails/owner_closes", to=borrowers(first), about=resource, once=once, **said)
 
 
+def school_closes(bookings):
+    """The school that made `bookings` closes before them. The owner hears too, because it would charge that school."""
+    first = bookings[0]
+    once = f"own {first.school.closes_on} {first.school_id} {first.booked_by_id}"
+    to = dict.fromkeys([*borrowers(first), *lenders(first)])
+    said = {"resource": first.resource, "school": first.school, "bookings": bookings}
+    outbox.send("resources/bookings/emails/school_closes", to=to, about=first.resource, once=once, **said)
+
+
 def paper_expires(bookings, paper, *, by):
     """A document expires before the days of `bookings`, which one person made: one email for them all."""
     first, *later = bookings

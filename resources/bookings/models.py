@@ -112,6 +112,15 @@ class BookingQuerySet(UsedQuerySet):
         later = self.live().filter(resource__owner__in=closing, starts_at__date__gt=F("resource__owner__closes_on"))
         return later.exclude(school=F("resource__owner"))
 
+    def after_school_closes(self):
+        """Bookings to come for after the confirmed last day of the school that made them. Without those that are
+        cancelled anyway, and rooms for a group's meetings and courses."""
+        own = School.objects.filter(pk=OuterRef("school"))
+        later = self.live().filter(
+            held_for="", starts_at__gt=timezone.now(), starts_at__date__gt=F("school__closes_on")
+        )
+        return later.filter(Exists(own.gone()), ~Exists(own.deserted())).exclude(school=F("resource__owner"))
+
     def of_deserted_schools(self):
         """Live bookings that haven't begun, by closed schools where nobody is left. Rooms that are held for a group's
         meetings and courses stay, because those go ahead."""

@@ -3,6 +3,7 @@
 from django.utils import timezone
 
 from clusters import members
+from clusters.models import School
 from clusters.permissions.table import Permission
 from common import dates
 from outbox import actions as outbox
@@ -39,10 +40,12 @@ def ended(shared, times, last_day, *, by):
     """The schools that had agreed, and the person, learn what ends: `times` is {weekly time: the SharingSchools}."""
     if times:
         schools = {each.school for those in times.values() for each in those}
+        has_closed = by is None and School.objects.already_gone().filter(pk=shared.employer_id).exists()
+        schools |= {shared.employer} if has_closed else set()
         to = [*members.budget_holders(schools), *filter(None, [shared.person])]
         left = WeeklyTime.objects.filter(shared=shared)
         rest = {"has_timetable": left.exists(), "goes_on": left.filter(ends_on__gt=last_day + DAY).exists()}
-        rest["has_closed"] = by is None
+        rest |= {"has_closed": has_closed, "overcharged": has_closed and _overcharged(shared, shared.employer)}
         # An officer who ends the person's job would read who was shared in the emails sent on their behalf.
         sender = by if by and by.has_perm(Permission.STAFF_VIEW, shared) else None
         _send("ended", shared, to=to, by=sender, shared=shared, times=times, last_day=last_day, **rest)
@@ -71,8 +74,16 @@ def school_closed(shared, school):
     guests = _guests_of(school, shared, on=timezone.localdate())
     to = [*members.budget_holders([shared.employer, *guests]), *filter(None, [shared.person])]
     line = f"{school} has closed. Its times, and any held there, aren’t charged after {dates.day(school.closes_on)}"
-    line += ". To carry on, the employer ends them and adds new ones"
-    outbox.tell(line, to=to, about=shared, must_act=True)
+    sentences = [line, _overcharged(shared, school), "To carry on, the employer ends them and adds new ones"]
+    outbox.tell(". ".join(filter(None, sentences)), to=to, about=shared, must_act=True)
+
+
+def _overcharged(shared, school):
+    """What to say if the register was so late that days after `school` closed have been charged; empty otherwise."""
+    if shared.is_free or shared.charged_until <= max(school.closes_on + DAY, shared.starts_on):
+        return ""
+    last_day = dates.day(shared.charged_until - DAY)
+    return f"Days up to {last_day} were charged before we knew, so check whether those recharges need correcting"
 
 
 def away(absence, *, by, is_back=False):

@@ -120,6 +120,36 @@ def test_a_school_that_was_closed_by_mistake_is_back_in_its_groups(cast, bring_i
     assert "is back in North cluster" in str(run.report)
 
 
+@pytest.mark.parametrize(("closes", "opens", "has_passed"), [("31-10", "01-11", True), ("30-12", "31-12", False)])
+def test_a_school_hears_what_has_stopped_if_its_conversion_is_put_off_after_the_day(
+    cast, convert, news_to, closes, opens, has_passed
+):
+    convert(f"{closes}-2026", f"{opens}-2026")
+
+    convert("31-08-2027", "01-09-2027", name=LATER)
+
+    for person in (cast.member, cast.organiser):
+        assert sum("don’t start again by themselves" in line for line in news_to(person)) == has_passed
+
+
+def test_a_school_that_was_closed_by_mistake_hears_what_has_stopped(cast, bring_in, news_to):
+    bring_in(closed(cast.moss_bank.urn))
+
+    bring_in(school(cast.moss_bank.urn), name=LATER)
+
+    assert "don’t start again by themselves" in news_to(cast.member)[-1]
+
+
+@pytest.mark.parametrize("closes_on", [None, "2026-12-31"])
+def test_an_officer_is_warned_that_charges_go_on_while_the_register_gives_no_last_day(cast, sign_in, closes_on):
+    School.objects.filter(pk=cast.moss_bank.pk).update(closes_on=closes_on)
+    link = follows(factories.school(opened_on=date(2027, 1, 1)), cast.moss_bank)
+
+    page = sign_in(cast.officer).get(link.get_absolute_url())
+
+    assert ("The register gives no last day" in page.text) is (closes_on is None)
+
+
 def test_officers_are_told_once_who_of_a_closed_school_still_has_a_role_in_its_group(cast, bring_in, news_to):
     for name in ("edubasealldata20261101.csv", LATER):
         bring_in(closed(cast.brook_lane.urn, "Brook Lane"), name=name)

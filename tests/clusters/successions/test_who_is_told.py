@@ -136,4 +136,4 @@ def test_organisers_hear_again_of_a_closure_that_was_taken_back_in_between(cast,
         old.save()
         actions.end_memberships([old], report=Report(), by=cast.officer)
 
-    assert ["has closed" in line for line in news_to(cast.organiser)] == [True, False, True]
+    assert ["has closed" in line for line in news_to(cast.organiser)] == [True, False, False, True]

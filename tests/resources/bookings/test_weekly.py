@@ -218,6 +218,25 @@ def test_the_warning_of_a_closure_lists_the_bookings_after_the_last_day(cast, sw
     assert listed == [f"- Thursday {day} February 2027, 10am to midday" for day in (4, 11)]
 
 
+def test_both_schools_hear_once_of_bookings_for_after_the_last_day_of_the_one_that_booked(
+    cast, swimming, told, emails_to
+):
+    school = School.objects.filter(pk=cast.moss_bank.pk)
+    school.update(closes_on="2027-01-14")
+    told()
+    warn_of_closures()
+    assert not told()
+
+    school.update(status=School.Status.CLOSED)
+    warn_of_closures()
+    warn_of_closures()
+
+    subjects = [f"Check whether {cast.moss_bank} still needs Minibus after Thursday 14 January 2027"]
+    assert told() == {person.email: subjects for person in (cast.sbm, cast.lender, cast.organiser)}
+    listed = [line for line in text_of(emails_to(cast.sbm)[-1].body).splitlines() if line.startswith("- ")]
+    assert listed == [f"- Thursday {day} February 2027, 10am to midday" for day in (4, 11)]
+
+
 def test_the_page_of_a_booking_says_that_its_owner_closes(cast, swimming, sign_in):
     School.objects.filter(pk=cast.brook_lane.pk).update(closes_on="2027-01-14", status=School.Status.CLOSED)
 

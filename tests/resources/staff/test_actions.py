@@ -453,6 +453,23 @@ def test_nothing_is_charged_for_days_after_a_school_has_closed(cast, add, agree,
         assert sum("aren’t charged after Thursday 14 January 2027" in line for line in news_to(person)) == has_left
 
 
+@pytest.mark.parametrize("who", ["moss_bank", "brook_lane"])
+@pytest.mark.parametrize(("closes_on", "is_overcharged"), [("2027-01-14", True), ("2027-01-31", False)])
+def test_the_employer_hears_of_days_that_were_charged_before_the_register_said_closed(
+    cast, add, agree, now, news_to, emails_to, who, closes_on, is_overcharged
+):
+    add(cast.moss_bank)
+    agree()
+    charged_in(now, 2)
+    School.objects.filter(pk=getattr(cast, who).pk).update(status=School.Status.CLOSED, closes_on=closes_on)
+
+    tasks.withdraw_from_closed_schools()
+
+    said = news_to(cast.lender)[-1] if who == "moss_bank" else " ".join(emails_to(cast.lender)[-1].text.split())
+    assert "has closed" in said
+    assert ("Days up to Sunday 31 January 2027 were charged before we knew" in said) is is_overcharged
+
+
 def test_a_school_that_leaves_gives_up_the_times_that_were_added_later_too(cast, therapist, add, agree, now):
     for weekday in (3, 1):
         add(cast.moss_bank, weekday=weekday)
