@@ -3,6 +3,7 @@
 from django import forms
 from django.utils import timezone
 
+from clusters.successions.pupils import count_as_before
 from common import dates
 from common.editing import SharedForm
 from common.forms import DateField, PoundsField, ReasonField, VatField
@@ -93,6 +94,7 @@ class InvoiceForm(SharesForm, forms.ModelForm):
         at_first = {"payer": _only_one(schools, schools_of_user), "split": self.initial.get("split") or Split.EQUAL}
         self.former = [] if invoice.is_fee else former_members(invoice.group)
         schools += [school for school in self.former if school not in schools]
+        count_as_before(schools)
         self.fields["split"].choices = Split.choices
         self.fields["cfr_code"].choices = [("", "Not stated"), *CfrCode.choices]
         names = [(key_of(school), self.name_of(school)) for school in schools]

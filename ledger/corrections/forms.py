@@ -2,6 +2,7 @@
 
 from django import forms
 
+from clusters.successions.pupils import count_as_before
 from common.editing import show_instead
 from common.forms import PoundsField, ReasonField, VatField
 from common.money import pounds
@@ -39,7 +40,10 @@ class CorrectionForm(SharesForm, ReasonForm):
         self.sign = -1 if invoice.net_pence < 0 else 1
         self.initial |= dict(zip(("net", "vat"), map(abs, totals_now(invoice)), strict=True))
         self.initial["seen"] = last_correction(invoice)
-        for school in members_and([*self.before, *source_of(invoice).schools], invoice.group):
+        schools = members_and([*self.before, *source_of(invoice).schools], invoice.group)
+        if self.chosen_split == Split.PUPILS:
+            count_as_before(schools)
+        for school in schools:
             now, key = self.before.get(school, ShareNow(school)), key_of(school)
             self.initial |= {f"takes_{key}": now.takes_part, f"figure_{key}": self._figure(now)}
             self.add_row(school, pupils=school.pupils, now=now)

@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from clusters import history, members
 from clusters.models import Group, School, Succession
+from clusters.successions.pupils import count_as_before
 from common import constraints, editing
 from common.money import pounds
 from ledger import actions as ledger
@@ -53,6 +54,8 @@ class Bill:
     """The date of the oldest numbers of pupils."""
     joining: list[School]
     """Those that join later, before the year is over. They can't be asked yet."""
+    as_before: list[School]
+    """Those that pay for the pupils of their old schools."""
 
     @property
     def total_pence(self):
@@ -67,6 +70,7 @@ class Bill:
         if school.is_partner:
             return "An organisation’s fee"
         rates, pupils = self.scheme, f"{school.pupils or 0:,} pupils at {pounds(self.scheme.pupil_pence)}"
+        pupils += ", as at its old school" if school in self.as_before else ""
         if not rates.pupil_pence:
             return "A school’s fee"
         return f"{pounds(rates.school_pence)} and {pupils}" if rates.school_pence else pupils
@@ -93,8 +97,7 @@ def bill_of(partnership, year):
     joining = [each for each in joining if each.pk not in paid_for]
     joining += [each for each in _awaited_academies(closed) if each not in in_year]
     schools = [member for member in joined if not member.is_partner]
-    if scheme.pupil_pence:
-        _count_as_before([school for school in schools if school.pupils is None])
+    as_before = count_as_before(schools) if scheme.pupil_pence else []
     partners = members.budget_holders_by_school([member for member in joined if member.is_partner])
     uncounted = [str(school) for school in schools if scheme.pupil_pence and school.pupils is None]
     if uncounted:
@@ -108,24 +111,13 @@ def bill_of(partnership, year):
         raise ValidationError("At these rates nobody pays anything. Change the rates, or add members first.")
     left_out = [partner for partner, people in partners if scheme.partner_pence and not people]
     dates = [school.census_on for school in schools if scheme.pupil_pence and school.census_on]
-    return Bill(scheme, amounts, left_out, min(dates, default=None), joining)
+    return Bill(scheme, amounts, left_out, min(dates, default=None), joining, as_before)
 
 
 def _awaited_academies(closed):
-    """Those that follow the `closed` schools, while no officer has confirmed that."""
+    """The open schools that follow the `closed` schools, while no officer has confirmed that."""
     links = Succession.objects.undecided().filter(predecessor__in=closed).exclude(successor=None)
-    return list(dict.fromkeys(link.successor for link in links.for_listing()))
-
-
-def _count_as_before(schools):
-    """Give `schools`, without saving, the pupils of those that they replace: a new academy has none in the register
-    until its first census. Nothing says how many went to each half of a split."""
-    links = list(Succession.objects.confirmed().filter(successor__in=schools).select_related("predecessor"))
-    for school in schools:
-        own = [link for link in links if link.successor_id == school.pk]
-        if own and all(link.predecessor.pupils is not None and not link.is_split for link in own):
-            school.pupils = sum(link.predecessor.pupils for link in own)
-            school.census_on = min(filter(None, (link.predecessor.census_on for link in own)), default=None)
+    return list(dict.fromkeys(link.successor for link in links.for_listing() if not link.successor.is_closed))
 
 
 def years_to_collect(partnership):

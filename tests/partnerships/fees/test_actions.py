@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from clusters import actions as groups
-from clusters.models import HistoryLine, School, SchoolInvitation, Succession
+from clusters.models import HistoryLine, School, SchoolInvitation
 from clusters.successions import actions as successions
 from common.editing import Overtaken
 from common.todo import ToDo
@@ -214,6 +214,7 @@ def test_an_academy_is_not_called_left_out_while_its_old_school_pays(cast, partn
 def test_an_academy_that_is_not_confirmed_yet_is_said_to_be_left_out(cast, partnership, scheme):
     partnership.memberships.filter(school=cast.moss_bank).update(ends_on="2026-11-01", ended_with_school=True)
     link = follows(factories.school(opened_on=date(2026, 11, 1)), cast.moss_bank)
+    follows(factories.school(status=School.Status.CLOSED), cast.moss_bank)
     assert actions.bill_of(partnership, 2026).joining == [link.successor]
 
     successions.confirm(link, by=cast.officer)
@@ -227,14 +228,12 @@ def test_an_academy_without_a_census_pays_for_the_pupils_of_its_old_school(cast,
     link = follows(factories.school(opened_on=date(2026, 11, 1), pupils=None), cast.moss_bank)
     successions.confirm(link, by=cast.officer)
 
+    assert "as at its old school" in str(actions.bill_of(partnership, 2026).rows)
     fee = actions.collect(partnership, year=2026, seen_pence=before.total_pence, by=cast.lead)
 
     share = fee.invoice.shares.get(school=link.successor)
     assert (share.net_pence, share.pupils) == (25500, cast.moss_bank.pupils)
     assert School.objects.get(pk=link.successor_id).pupils is None
-    Succession.objects.update(link_type="Successor - Split School")
-    with pytest.raises(ValidationError, match="no pupil numbers"):
-        actions.bill_of(partnership, 2027)
 
 
 def test_an_invited_school_reads_the_fee_before_it_joins(cast, partnership, scheme, sign_in):
