@@ -49,7 +49,7 @@ def budget(request, budget):
         "requests": requests,
         "drafts": budget.requests.where(request.user, may=Permission.FUNDING_WRITE).drafts().for_listing(),
         "decided": page_of(budget.requests.decided().for_listing().order_by("-decided_at", "-pk"), request, DECIDED),
-        "panel": budget.panel.for_listing(),
+        "panel": budget.panel.still_there().for_listing(),
     }
     if not (sees_fund or budget.holder_id) and request.user.has_perm(Permission.FUNDING_SET, budget):
         context["to_send"] = still_to_send(budget)  # officers send the council's money, but can't read the accounts

@@ -258,11 +258,11 @@ def _say_what_stopped(before, *, by):
         was = before[school.pk]
         if was.is_closed or school.successions.confirmed().exists():
             text = (
-                f"{school} is still open, but the portal had {short_day(was.closes_on)} as its last day. Any contracts, "
-                "shared staff, cover and lending that stopped then don’t start again by themselves, and nothing is "
-                "charged for them. Please agree with the other schools what to set up again"
+                f"{school} is still open, but the portal had {short_day(was.closes_on)} as its last day. Any "
+                "contracts, shared staff, cover and lending that stopped then don’t start again by themselves, and "
+                "nothing is charged for them. Please agree with the other schools what to set up again"
             )
-            groups = [each.group for each in school.memberships.not_ended().select_related("group")]
+            groups = {each.group for each in (*school.memberships.not_ended(), *_ended_lately([school]))}
             to = [*members.leaders_of(school), *(person for group in groups for person in members.organisers(group))]
             outbox.tell(text, to=to, about=school, must_act=True, by=by)
 

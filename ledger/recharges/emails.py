@@ -30,6 +30,21 @@ def late(recharges, *, by):
             "total": pounds(sum(recharge.unrecorded_pence for recharge in own[person])),
         },
     )
+    closed = {school for school, leaders in people if school.is_closed and not leaders}
+    for recharge in recharges:
+        if recharge.payer in closed:
+            _nobody_to_remind(recharge, by=by)
+
+
+def _nobody_to_remind(recharge, *, by):
+    """Whoever waits for the money of a closed school would otherwise think that it's being reminded."""
+    line = f"{recharge.payer} still owes {recharge.left}, but it has closed and nobody there gets reminders. "
+    line += "Ask its council, or the school that took its place"
+    if is_member(recharge.payee):
+        to = members.budget_holders([recharge.payee])
+    else:
+        to = people_with(MONEY_MANAGERS, on=recharge.invoice.group)
+    outbox.tell(line, to=to, about=recharge, title=str(recharge.invoice), must_act=True, by=by)
 
 
 def group_pay_to_changed(terms, before, *, by):

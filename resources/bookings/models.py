@@ -9,7 +9,7 @@ from django.contrib.postgres.constraints import ExclusionConstraint
 from django.contrib.postgres.fields import DateTimeRangeField, RangeBoundary, RangeOperators
 from django.db import models
 from django.db.models import Exists, F, Func, OuterRef, Q
-from django.db.models.functions import Cast, Coalesce
+from django.db.models.functions import Cast, Coalesce, TruncDate
 from django.urls import reverse
 from django.utils import timezone
 
@@ -119,7 +119,9 @@ class BookingQuerySet(UsedQuerySet):
         later = self.live().filter(
             held_for="", starts_at__gt=timezone.now(), starts_at__date__gt=F("school__closes_on")
         )
-        return later.filter(Exists(own.gone()), ~Exists(own.deserted())).exclude(school=F("resource__owner"))
+        owner_closes = School.objects.gone().filter(pk=OuterRef("resource__owner"), closes_on__lt=OuterRef("day"))
+        later = later.alias(day=TruncDate("starts_at")).filter(~Exists(owner_closes))
+        return later.filter(Exists(own.gone()), ~Exists(own.deserted()))
 
     def of_deserted_schools(self):
         """Live bookings that haven't begun, by closed schools where nobody is left. Rooms that are held for a group's

@@ -80,10 +80,13 @@ def school_closed(shared, school):
 
 def _overcharged(shared, school):
     """What to say if the register was so late that days after `school` closed have been charged; empty otherwise."""
-    if shared.is_free or shared.charged_until <= max(school.closes_on + DAY, shared.starts_on):
+    first, last = school.closes_on + DAY, shared.charged_until - DAY
+    if shared.is_free or last < first:
         return ""
-    last_day = dates.day(shared.charged_until - DAY)
-    return f"Days up to {last_day} were charged before we knew, so check whether those recharges need correcting"
+    involved = {each.school_id for visit in visits(shared, first, last) for each in visit.schools}
+    if not (school.pk in involved or (involved and school == shared.employer)):
+        return ""
+    return f"Days up to {dates.day(last)} were charged before we knew, so check whether those recharges need correcting"
 
 
 def away(absence, *, by, is_back=False):

@@ -132,6 +132,14 @@ def test_a_school_hears_what_has_stopped_if_its_conversion_is_put_off_after_the_
         assert sum("don’t start again by themselves" in line for line in news_to(person)) == has_passed
 
 
+def test_organisers_hear_what_has_stopped_if_a_conversion_is_called_off_after_the_day(cast, convert, bring_in, news_to):
+    convert("31-10-2026", "01-11-2026")
+
+    bring_in(school(cast.moss_bank.urn, "Moss Bank"), name=LATER)
+
+    assert "don’t start again by themselves" in news_to(cast.organiser)[-1]
+
+
 def test_a_school_that_was_closed_by_mistake_hears_what_has_stopped(cast, bring_in, news_to):
     bring_in(closed(cast.moss_bank.urn))
 

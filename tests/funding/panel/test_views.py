@@ -444,3 +444,13 @@ def test_the_panel_reads_the_question_that_it_sent_a_request_back_with(money, ca
     shown = [words(sign_in(each).get(at("request", request))) for each in (cast.organiser, cast.member, cast.third)]
 
     assert ["Why two therapists?" in page for page in shown] == [True, True, False]
+
+
+def test_the_budgets_page_lists_nobody_who_has_lost_their_seat(money, cast, sign_in):
+    money.sits(cast.member, cast.moss_bank)
+    client, page = sign_in(cast.organiser), money.budget.get_absolute_url()
+    assert "The panel decides:" in text(client.get(page))
+
+    Membership.objects.filter(school=cast.moss_bank).update(ends_on="2026-11-01")
+
+    assert "Nobody is on it yet" in text(client.get(page))

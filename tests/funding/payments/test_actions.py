@@ -9,11 +9,12 @@ from django.urls import reverse
 from django.utils import timezone
 from pypdf import PdfReader
 
+from clusters.models import Group
 from funding.models import FundingRequest
 from funding.payments import actions
 from funding.results.actions import ask_for_review
 from ledger import actions as ledger
-from ledger.models import Recharge
+from ledger.models import Recharge, SharedInvoice
 from ledger.payments import actions as payments
 from ledger.recharges.document import draw
 from meetings.models import Term
@@ -308,13 +309,17 @@ def test_who_is_told_when_a_school_cancels_what_it_received(money, cast, sign_in
     assert "Pay £1,000.00 back to SEND money." in emails_to(cast.member)[-1].text
 
 
-def test_a_school_whose_payment_is_cancelled_reads_that_its_award_stands(money, cast, emails_to):
+@pytest.mark.parametrize("is_closed", [False, True])
+def test_a_school_whose_payment_is_cancelled_reads_that_its_award_stands(money, cast, emails_to, is_closed):
     money.award(money.request(), by=cast.organiser)
+    invoice = actions.pay(money.budget, by=cast.organiser)
+    Group.objects.filter(pk=cast.cluster.pk).update(closed_at=timezone.now() if is_closed else None)
 
-    ledger.cancel(actions.pay(money.budget, by=cast.organiser), reason="Too soon", by=cast.organiser)
+    ledger.cancel(SharedInvoice.objects.get(pk=invoice.pk), reason="Too soon", by=cast.organiser)
 
     said = " ".join(emails_to(cast.member)[-1].text.split())
     assert "The award stands" in said
+    assert ("due to be paid again" in said) is not is_closed
     assert "no longer owed" not in said
 
 

@@ -102,6 +102,20 @@ def test_a_late_payer_is_reminded_once_a_day_with_one_email(seven, sign_in, emai
     assert remind(late) == []
 
 
+def test_whoever_is_owed_by_a_closed_school_hears_that_nobody_is_reminded(seven, news_to):
+    seven.issued()
+    let_it_be_late()
+    School.objects.filter(pk=seven.schools[1].pk).update(status=School.Status.CLOSED)
+    remind_school(seven.schools[1])
+    seven.schools[1].posts.update(ends_on=timezone.localdate())
+    Recharge.objects.update(reminded_at=None)
+
+    remind_school(seven.schools[1])
+
+    (line,) = [line for line in news_to(seven.heads[0]) if "nobody there gets reminders" in line]
+    assert "School 102 still owes £178.58" in line
+
+
 @pytest.mark.django_db(transaction=True)
 def test_two_workers_remind_a_school_once(seven):
     seven.issued()

@@ -237,6 +237,16 @@ def test_both_schools_hear_once_of_bookings_for_after_the_last_day_of_the_one_th
     assert listed == [f"- Thursday {day} February 2027, 10am to midday" for day in (4, 11)]
 
 
+def test_nobody_is_told_to_book_again_what_its_owner_takes_away(cast, swimming, told):
+    both = School.objects.filter(pk__in=[cast.moss_bank.pk, cast.brook_lane.pk])
+    both.update(closes_on="2027-01-14", status=School.Status.CLOSED)
+    told()
+
+    warn_of_closures()
+
+    assert told() == {cast.sbm.email: ["You can’t have Minibus after Thursday 14 January 2027"]}
+
+
 def test_the_page_of_a_booking_says_that_its_owner_closes(cast, swimming, sign_in):
     School.objects.filter(pk=cast.brook_lane.pk).update(closes_on="2027-01-14", status=School.Status.CLOSED)
 

@@ -454,7 +454,7 @@ def test_nothing_is_charged_for_days_after_a_school_has_closed(cast, add, agree,
 
 
 @pytest.mark.parametrize("who", ["moss_bank", "brook_lane"])
-@pytest.mark.parametrize(("closes_on", "is_overcharged"), [("2027-01-14", True), ("2027-01-31", False)])
+@pytest.mark.parametrize(("closes_on", "is_overcharged"), [("2027-01-14", True), ("2027-01-29", False)])
 def test_the_employer_hears_of_days_that_were_charged_before_the_register_said_closed(
     cast, add, agree, now, news_to, emails_to, who, closes_on, is_overcharged
 ):
