@@ -221,6 +221,11 @@ def end_membership(request, membership):
         lambda form: actions.end_membership(membership, **form.cleaned_data, by=request.user),
         title=f"End {possessive(school)} membership?",
         lead=f"It {'joins' if membership.is_to_come else 'joined'} on {dates.day(membership.starts_on)}.",
+        warnings=[
+            f"It has already been asked for the {fee.school_year} fee. If it leaves before that year, withdraw that "
+            "invoice and collect the fee again. If the recharges are issued, correct it instead."
+            for fee in partnership.fees.of_later_years_for(school)
+        ],
         happens=[
             "Once it has left, its people no longer see the partnership’s pages for members",
             *leaving.what_ends_with(membership),

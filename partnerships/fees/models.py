@@ -9,6 +9,7 @@ from django.utils import timezone
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from common.money import short_pounds
+from common.school_days import year_of
 from common.wording import listed
 from ledger.models import SharedInvoice
 from partnerships.years import OfSchoolYear
@@ -79,6 +80,10 @@ class FeeQuerySet(ScopedQuerySet):
     def collected(self):
         """Those whose invoice was neither withdrawn nor cancelled."""
         return self.filter(invoice__withdrawn_at__isnull=True, invoice__credit_note__isnull=True)
+
+    def of_later_years_for(self, school):
+        """Collected ones for after this school year, in which `school` has a share."""
+        return self.collected().filter(year__gt=year_of(), invoice__shares__school=school)
 
     def for_listing(self):
         """The newest year first, each with its invoice."""

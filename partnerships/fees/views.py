@@ -67,7 +67,7 @@ def collect_fee(request, partnership):
         collect,
         title="Collect a year’s fee",
         lead="Nobody is told until you have checked the amounts on the next page." if to_collect else "",
-        refusal="" if to_collect else "The fees for this school year and the next have been collected.",
+        refusal="" if to_collect else "Members have already been asked for this school year’s fee and next year’s.",
         check=lambda form: _check(partnership, form),
         done="We’re asking members to agree the fee.",
         back=reverse("partnerships:fee", args=[partnership.slug]),

@@ -88,7 +88,7 @@ def figures(request, measure):
         request,
         FiguresForm(request.POST or None, instance=measure),
         lambda form: actions.enter(measure, form.figures, seen=form.seen, by=request.user),
-        title=f"Figures of {measure}",
+        title=f"Figures for {measure}",
         lead="Enter a number such as −0.20, “not published” or “suppressed”. Add “provisional” to a number that may "
         "still change. Leave a box empty if you don’t know.",
         check=check,

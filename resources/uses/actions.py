@@ -58,7 +58,7 @@ def state(row, *, quantity, by):
         if is_early:
             row.was_to_end_at, row.ends_at = row.ends_at, row.agreed_at
     constraints.save(row)
-    text = f"{'confirmed' if is_agreed else 'said'} that it was {row.used_amount}: {row}"
+    text = f"{'confirmed' if is_agreed else 'recorded'} {row.used_amount}: {row}"
     for each in (row.school, row.lender):
         history.record(text, by=by, school=each, about=row)
     if is_early:  # only cover can be

@@ -103,7 +103,7 @@ def test_a_group_with_one_organiser_says_what_to_do(cast, sign_in):
     member, officer = (page_of(sign_in(who), cast.cluster) for who in (cast.member, cast.officer))
 
     assert "This group has only one organiser." in member
-    assert "Ask its chair or a governance officer of Ashworth to invite a second." in member
+    assert "Ask them to invite a second." in member
     assert "Invite a second organiser" in officer
 
     factories.post(cast.member, cast.cluster)

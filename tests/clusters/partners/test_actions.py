@@ -9,6 +9,7 @@ from clusters.home import waiting_for
 from clusters.models import Membership, Post, School, SchoolInvitation
 from clusters.partners import actions
 from clusters.people import actions as posts
+from outbox.models import Email
 from tests import factories
 
 LEADER = ("Maya Patel", "maya@college.example")
@@ -152,3 +153,11 @@ def test_a_partner_whose_leader_has_left_waits_for_the_next(cast, add):
     factories.post(factories.person(), college, "sbm")
 
     assert add(college).invited == [college]
+
+
+def test_the_email_to_a_partners_leader_says_which_group_it_is_for(cast, add):
+    add(leader=LEADER)
+
+    said = " ".join(Email.objects.get(address="maya@college.example").text.split())
+
+    assert f"would like South College to take part in {cast.partnership}" in said

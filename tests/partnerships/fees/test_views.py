@@ -55,7 +55,7 @@ def test_there_is_no_form_once_this_year_and_the_next_are_collected(lead, page, 
     for year in (YEAR, YEAR + 1):
         collect(year)
 
-    assert "The fees for this school year and the next have been collected." in text(lead.get(page("collect_fee")))
+    assert "already been asked for this school year’s fee and next year’s." in text(lead.get(page("collect_fee")))
 
 
 def test_other_rates_with_the_same_total_must_be_checked_again(partnership, lead, page, scheme):
@@ -160,3 +160,14 @@ def test_a_school_that_becomes_an_academy_has_not_left(cast, partnership, scheme
     converts(cast.moss_bank, by=cast.officer)
 
     assert left_before_the_year(invoice, invoice.shares.all()) == []
+
+
+@pytest.mark.parametrize("year", [2026, 2027])
+def test_whoever_ends_a_membership_is_warned_of_next_years_fee(cast, collect, sign_in, year):
+    collect(year)
+    membership = cast.partnership.memberships.get(school=cast.moss_bank)
+
+    page = sign_in(cast.lead).get(reverse("partnerships:end_membership", args=[membership.pk]))
+
+    assert ("It has already been asked for the 2027/28 fee" in text(page)) is (year == 2027)
+    assert "2026/27 fee" not in text(page)

@@ -46,7 +46,7 @@ def test_it_counts_once_the_other_school_says_the_same(cast, used, news_to):
 
 def test_a_correction_needs_the_other_schools_word_again(cast, used):
     corrected = agree(used, 1, cast.lender)
-    assert HistoryLine.objects.latest("pk").text.startswith("said that it was 1 hour: ")
+    assert HistoryLine.objects.latest("pk").text.startswith("recorded 1 hour: ")
     corrected = agree(corrected, "1.5", cast.sbm)
 
     assert (corrected.agreed_at, corrected.used) == (None, "1.5 hours, as Moss Bank Primary School says")
