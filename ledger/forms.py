@@ -94,7 +94,7 @@ class InvoiceForm(SharesForm, forms.ModelForm):
         at_first = {"payer": _only_one(schools, schools_of_user), "split": self.initial.get("split") or Split.EQUAL}
         self.former = [] if invoice.is_fee else former_members(invoice.group)
         schools += [school for school in self.former if school not in schools]
-        count_as_before(schools)
+        self.as_before = count_as_before(schools)
         self.fields["split"].choices = Split.choices
         self.fields["cfr_code"].choices = [("", "Not stated"), *CfrCode.choices]
         names = [(key_of(school), self.name_of(school)) for school in schools]
@@ -189,9 +189,17 @@ class InvoiceForm(SharesForm, forms.ModelForm):
                 cleaned["weights_source"] = invoice.weights_source
             else:
                 cleaned["weights_source"], invoice.weights_on = SOURCES[split], self._date_of_figures(split)
+                if split == Split.PUPILS and self.as_before.keys() & self.parts.keys():
+                    cleaned["weights_source"] += ", or at a new school’s old one"
+                    self._refuse_same_pupils()
         if not invoice.is_fee:
             self.payers = self._payers(cleaned.get("payer"))
         return cleaned
+
+    def _refuse_same_pupils(self):
+        for school, old in self.as_before.items():
+            if school in self.parts and old & self.parts.keys():
+                self.add_error(None, f"{school} and its old school have the same pupils. Untick one of them")
 
     def _date_of_figures(self, split):
         """The oldest date in the register for pupils; today for what is typed."""

@@ -221,11 +221,7 @@ def end_membership(request, membership):
         lambda form: actions.end_membership(membership, **form.cleaned_data, by=request.user),
         title=f"End {possessive(school)} membership?",
         lead=f"It {'joins' if membership.is_to_come else 'joined'} on {dates.day(membership.starts_on)}.",
-        warnings=[
-            f"It has already been asked for the {fee.school_year} fee. If it leaves before that year, withdraw that "
-            "invoice and collect the fee again. If the recharges are issued, correct it instead."
-            for fee in partnership.fees.of_later_years_for(school)
-        ],
+        warnings=_fees_ahead(membership, request.user),
         happens=[
             "Once it has left, its people no longer see the partnership’s pages for members",
             *leaving.what_ends_with(membership),
@@ -242,3 +238,14 @@ def end_membership(request, membership):
         back=reverse("partnerships:membership", args=[partnership.slug]),
         back_name="Members of the partnership",
     )
+
+
+def _fees_ahead(membership, user):
+    """A warning for each later year's fee that the member was asked for, if `user` looks after fees."""
+    if not user.has_perm(Permission.PARTNERSHIP_SET_FEE, membership.group):
+        return []
+    return [
+        f"It has already been asked for the {fee.school_year} fee. If it leaves before that year, withdraw that "
+        "invoice and collect the fee again. If the recharges are issued, correct it instead."
+        for fee in membership.group.fees.of_later_years_for(membership.school)
+    ]

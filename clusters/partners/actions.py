@@ -43,7 +43,7 @@ def invite_leader(partner, group, name, email, *, by):
         raise ValidationError(reason)
     for earlier in partner.posts.offered().filter(job=Job.HEAD, offered_by=by):
         posts.withdraw(earlier, by=by)
-    post = posts.offer(partner, job=Job.HEAD, name=name, email=email, to_join=group, by=by)
+    post = posts.offer(partner, job=Job.HEAD, name=name, email=email, for_group=group, by=by)
     line = f"{by} invited {post.holder} to be {post.title}"
     outbox.tell(line, to=members.officers_of(partner.authority), about=partner, by=by)
     return post

@@ -26,11 +26,13 @@ NOT_YOURSELF = "You can’t appoint yourself. Ask a colleague who can, or the go
 
 
 @transaction.atomic
-def offer(place, *, job, email, name, starts_on=None, ends_on=None, notice_at=None, category="", to_join=None, by=None):
+def offer(
+    place, *, job, email, name, starts_on=None, ends_on=None, notice_at=None, category="", for_group=None, by=None
+):
     """Invite the person at `email` to do `job` at `place`, a School, a Group or a LocalAuthority, from the day
     `starts_on` (today) and before the day `ends_on`; return the Post. `category` says what type of governor they are.
-    `notice_at` is for someone who moves across from a school that they have already said they’re leaving. `to_join` is
-    the group that a partner is being asked to join.
+    `notice_at` is for someone who moves across from a school that they have already said they’re leaving. `for_group`
+    is the group for which a partner's leader is invited.
 
     Raises ValidationError for a closed place or account, for a job that the person has already, and for `by`. Only an
     officer puts a head teacher beside another: a chair of governors invites the next one.
@@ -45,7 +47,7 @@ def offer(place, *, job, email, name, starts_on=None, ends_on=None, notice_at=No
             problem = f"becomes {post.job_in_text} on {day}. Ask an officer about the time before"
         raise ValidationError({"starts_on": f"{other.user} {problem}"})
     post.user, post.name, post.notice_at = accounts.person_at(email, name), name.strip(), notice_at
-    return _offer(post, to_join=to_join, by=by)
+    return _offer(post, for_group=for_group, by=by)
 
 
 @transaction.atomic
@@ -372,7 +374,7 @@ def _heads_in_the_way(post, *, by):
     return Post.objects.accepted().filter(Q(ends_on=None) | Q(ends_on__gt=post.starts_on)).beside(post)
 
 
-def _offer(post, *, to_join=None, by):
+def _offer(post, *, for_group=None, by):
     if post.user == by:
         raise ValidationError(NOT_YOURSELF)
     if Post.objects.just_withdrawn(since=timezone.now() - RESEND_AFTER).filter(user=post.user).exists():
@@ -382,15 +384,15 @@ def _offer(post, *, to_join=None, by):
     post.offered_by = by
     constraints.save(post)
     _record(f"invited {post.holder} to be {post.title}", post, by=by)
-    _invite(post, to_join=to_join, by=by)
+    _invite(post, for_group=for_group, by=by)
     return post
 
 
-def _invite(post, *, to_join=None, by):
+def _invite(post, *, for_group=None, by):
     """Email the person of `post`; someone who has not joined gets a link to create their account."""
     person = post.user
     _, token = accounts.invite(person.email, person.name, purpose=post.title, about=post, by=by)
-    emails.invitation(post, token=token, to_join=to_join, by=by)
+    emails.invitation(post, token=token, for_group=for_group, by=by)
 
 
 def _withdrawn(post):

@@ -18,7 +18,7 @@ from outbox import actions as outbox
 from outbox.models import Email, label_of
 
 
-def invitation(post, *, token, by, to_join=None, is_reminder=False):
+def invitation(post, *, token, by, for_group=None, is_reminder=False):
     """Ask the person whether they accept. `token` is for the link of someone who has not joined, None for others:
     whoever invites them can't tell the two apart, so it goes to the address."""
     has_left = is_reminder and by and not by.posts.current().exists()
@@ -33,7 +33,7 @@ def invitation(post, *, token, by, to_join=None, is_reminder=False):
         is_reminder=is_reminder,
         has_left=has_left,
         post=post,
-        to_join=to_join,
+        for_group=for_group,
         continues=_continued_by(post),
         part=_part_that_waits_for(post),
         role=members.job_title_of(by),

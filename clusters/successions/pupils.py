@@ -5,8 +5,8 @@ from clusters.models import Succession
 
 def count_as_before(schools):
     """Give those of `schools` that have no number of pupils, without saving, that of the schools that they replace.
-    Returns those that got one. No query while all have their own."""
-    uncounted, counted = [school for school in schools if school.pupils is None and not school.is_partner], []
+    Returns {each that got one: its old schools}. No query while all have their own."""
+    uncounted, counted = [school for school in schools if school.pupils is None and not school.is_partner], {}
     links = Succession.objects.not_dismissed()
     earlier = links.filter(successor__in=uncounted).values("predecessor")
     links = list(links.filter(predecessor__in=earlier).select_related("predecessor")) if uncounted else []
@@ -15,7 +15,7 @@ def count_as_before(schools):
         if old and all(_takes_all(school, link) for link in links if link.predecessor in old):
             school.pupils = sum(each.pupils for each in old)
             school.census_on = min(filter(None, (each.census_on for each in old)), default=None)
-            counted.append(school)
+            counted[school] = old
     return counted
 
 

@@ -11,6 +11,7 @@ from ledger.models import PaidLine, Recharge, SharedInvoice
 from ledger.parties import is_member
 from ledger.recharges.calculation import new_recharges
 from outbox import actions as outbox
+from outbox.models import label_of
 
 
 def late(recharges, *, by):
@@ -30,21 +31,19 @@ def late(recharges, *, by):
             "total": pounds(sum(recharge.unrecorded_pence for recharge in own[person])),
         },
     )
-    closed = {school for school, leaders in people if school.is_closed and not leaders}
-    for recharge in recharges:
-        if recharge.payer in closed:
-            _nobody_to_remind(recharge, by=by)
+    for school, leaders in people:
+        if school.is_closed and not leaders:
+            _nobody_to_remind(school, [each for each in recharges if each.payer == school])
 
 
-def _nobody_to_remind(recharge, *, by):
-    """Whoever waits for the money of a closed school would otherwise think that it's being reminded."""
-    line = f"{recharge.payer} still owes {recharge.left}, but it has closed and nobody there gets reminders. "
-    line += "Ask its council, or the school that took its place"
-    if is_member(recharge.payee):
-        to = members.budget_holders([recharge.payee])
-    else:
-        to = people_with(MONEY_MANAGERS, on=recharge.invoice.group)
-    outbox.tell(line, to=to, about=recharge, title=str(recharge.invoice), must_act=True, by=by)
+def _nobody_to_remind(school, recharges):
+    """Whoever waits for the money of a closed `school` would think that it's being reminded. They are told once."""
+    for payee in dict.fromkeys(each.payee for each in recharges):
+        theirs = [each for each in recharges if each.payee == payee]
+        to = members.budget_holders([payee]) if is_member(payee) else people_with(MONEY_MANAGERS, on=payee.group)
+        said = {"school": school, "recharges": theirs, "total": pounds(sum(each.unrecorded_pence for each in theirs))}
+        once = f"owes {label_of(payee)}"
+        outbox.send("ledger/recharges/emails/nobody_to_remind", to=to, about=school, once=once, **said)
 
 
 def group_pay_to_changed(terms, before, *, by):

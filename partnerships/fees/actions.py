@@ -97,7 +97,7 @@ def bill_of(partnership, year):
     joining = [each for each in joining if each.pk not in paid_for]
     joining += [each for each in _awaited_academies(closed) if each not in in_year]
     schools = [member for member in joined if not member.is_partner]
-    as_before = count_as_before(schools) if scheme.pupil_pence else []
+    as_before = count_as_before(schools) if scheme.pupil_pence else {}
     partners = members.budget_holders_by_school([member for member in joined if member.is_partner])
     uncounted = [str(school) for school in schools if scheme.pupil_pence and school.pupils is None]
     if uncounted:
@@ -111,7 +111,7 @@ def bill_of(partnership, year):
         raise ValidationError("At these rates nobody pays anything. Change the rates, or add members first.")
     left_out = [partner for partner, people in partners if scheme.partner_pence and not people]
     dates = [school.census_on for school in schools if scheme.pupil_pence and school.census_on]
-    return Bill(scheme, amounts, left_out, min(dates, default=None), joining, as_before)
+    return Bill(scheme, amounts, left_out, min(dates, default=None), joining, list(as_before))
 
 
 def _awaited_academies(closed):

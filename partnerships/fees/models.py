@@ -6,6 +6,7 @@ from django.db.models import Exists, F, OuterRef, Q, Subquery, Sum
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 
+from clusters.models import Succession
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from common.money import short_pounds
@@ -82,8 +83,9 @@ class FeeQuerySet(ScopedQuerySet):
         return self.filter(invoice__withdrawn_at__isnull=True, invoice__credit_note__isnull=True)
 
     def of_later_years_for(self, school):
-        """Collected ones for after this school year, in which `school` has a share."""
-        return self.collected().filter(year__gt=year_of(), invoice__shares__school=school)
+        """Collected ones for after this school year, in which `school` or one that it follows has a share."""
+        schools = [school.pk, *Succession.objects.former_schools([school.pk])]
+        return self.collected().filter(year__gt=year_of(), invoice__shares__school__in=schools).distinct()
 
     def for_listing(self):
         """The newest year first, each with its invoice."""

@@ -10,7 +10,7 @@ from outbox import actions as outbox
 from outbox.models import Email
 from resources.cover.models import CoverRequest
 from resources.staff.models import DAY, WeeklyTime
-from resources.staff.timetable import AWAY, coming_months, is_at_work, visits
+from resources.staff.timetable import AWAY, CLOSED_FOR_GOOD, coming_months, is_at_work, visits
 
 
 def asked(sharing, *, by):
@@ -83,8 +83,7 @@ def _overcharged(shared, school):
     first, last = school.closes_on + DAY, shared.charged_until - DAY
     if shared.is_free or last < first:
         return ""
-    involved = {each.school_id for visit in visits(shared, first, last) for each in visit.schools}
-    if not (school.pk in involved or (involved and school == shared.employer)):
+    if not any(CLOSED_FOR_GOOD in visit.missed.values() for visit in visits(shared, first, last)):
         return ""
     return f"Days up to {dates.day(last)} were charged before we knew, so check whether those recharges need correcting"
 

@@ -26,6 +26,7 @@ from meetings.terms import closures
 from resources.prices import amount
 from resources.staff.models import DAY, Absence, SharedPerson, SharingSchool, WeeklyTime
 
+CLOSED_FOR_GOOD = "closed for good"
 AWAY = "away"
 
 
@@ -134,9 +135,9 @@ def visits(shared, first, last):
     schools = {time.place for time in times} | {each.school for those in times.values() for each in those}
     closed = closures.as_they_were(schools, first, last)
     for school, last_day in _last_days({*schools, shared.employer}):
-        afterwards = dict.fromkeys(school_days.weekdays(max(first, last_day + DAY), last), "closed for good")
+        afterwards = dict.fromkeys(school_days.weekdays(max(first, last_day + DAY), last), CLOSED_FOR_GOOD)
         for each in closed if school == shared.employer_id else [school]:
-            closed[each] |= afterwards
+            closed[each] = afterwards | closed[each]  # a holiday stays one
     absences = list(shared.absences.all())
     found = []
     for day in school_days.weekdays(first, last):

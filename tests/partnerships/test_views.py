@@ -217,7 +217,7 @@ def test_the_pages_take_few_queries(cast, client, lead, officer, partnership, pa
     assert {name: queries(lead, page(name)) for name in QUERIES} == QUERIES
     assert [queries(lead, page(f"{verb}_priority", priority)) for verb in ("change", "remove")] == [6, 4]
     assert [queries(lead, page(f"{verb}_question", question)) for verb in ("change", "remove")] == [3, 3]
-    assert queries(lead, page("end_membership", membership)) == 8
+    assert queries(lead, page("end_membership", membership)) == 9
     assert [queries(officer, address) for address in (page("clusters"), SET_UP)] == [4, 3]
     assert [queries(client, address) for address in ("/partnerships/", page("how_we_work"))] == [1, 5]
 

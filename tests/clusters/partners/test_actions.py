@@ -160,4 +160,4 @@ def test_the_email_to_a_partners_leader_says_which_group_it_is_for(cast, add):
 
     said = " ".join(Email.objects.get(address="maya@college.example").text.split())
 
-    assert f"would like South College to take part in {cast.partnership}" in said
+    assert f"so that South College can take part in {cast.partnership}" in said

@@ -1,13 +1,18 @@
 """The pupils of a new school that has had no census yet."""
 
 import pytest
-from django.urls import reverse
 from django.utils import timezone
 
 from clusters.models import School, Succession
 from clusters.successions.pupils import count_as_before
+from ledger import actions as ledger
+from ledger.corrections.forms import CorrectionForm
+from ledger.forms import InvoiceForm
+from ledger.models import SharedInvoice
+from ledger.shares.table import key_of
 from tests import factories
 from tests.closing import converts, follows
+from tests.pages import today_in
 
 
 @pytest.fixture
@@ -21,7 +26,7 @@ def merged(db):
 
 
 def test_it_has_those_of_all_its_old_schools(merged):
-    assert count_as_before([merged]) == [merged]
+    assert list(count_as_before([merged])) == [merged]
     assert merged.pupils == 330
 
 
@@ -37,15 +42,49 @@ def test_it_has_none_unless_all_of_them_are_known_to_go_to_it(merged, doubt):
     else:
         School.objects.filter(pupils=90).update(pupils=None)
 
-    assert count_as_before([merged]) == []
+    assert count_as_before([merged]) == {}
     assert merged.pupils is None
 
 
-def test_a_shared_invoice_can_be_split_by_them(cast, sign_in, time_machine):
+@pytest.fixture
+def academy(cast, time_machine):
+    """What Moss Bank became some weeks ago."""
     academy = converts(cast.moss_bank, by=cast.officer)
     School.objects.filter(pk=academy.pk).update(pupils=None)
     time_machine.move_to("2027-01-15T09:00Z")
+    return academy
 
-    page = sign_in(cast.organiser).get(reverse("ledger:draft", args=[cast.cluster.slug]))
 
-    assert {row.school: row.pupils for row in page.context["form"].rows}[academy] == cast.moss_bank.pupils > 0
+def split_by_pupils(cast, *schools):
+    typed = {"title": "Coach", "supplier": "Buses", "net": "1000", "vat": "0"}
+    typed |= {box: str(number) for box, number in today_in("invoiced_on").items()}
+    typed |= {
+        "split": "pupils",
+        "payer": key_of(cast.brook_lane),
+        **{f"takes_{key_of(each)}": "on" for each in schools},
+    }
+    return InvoiceForm(typed, instance=SharedInvoice(group=cast.cluster))
+
+
+def test_a_shared_invoice_can_be_split_by_them(cast, academy):
+    form = split_by_pupils(cast, cast.brook_lane, academy)
+
+    assert form.errors == {}
+    assert form.parts[academy] == cast.moss_bank.pupils
+    assert form.instance.weights_source.endswith("or at a new school’s old one")
+
+
+def test_they_do_not_count_for_the_old_school_too(cast, academy):
+    form = split_by_pupils(cast, cast.moss_bank, academy)
+
+    assert form.non_field_errors() == [f"{academy} and its old school have the same pupils. Untick one of them"]
+
+
+def test_a_correction_offers_them(cast, academy):
+    form = split_by_pupils(cast, cast.brook_lane)
+    assert form.is_valid()
+    invoice = ledger.issue(
+        ledger.save_new(form.instance, form.parts, form.payers, by=cast.organiser), by=cast.organiser
+    )
+
+    assert CorrectionForm(invoice=invoice).initial[f"figure_{key_of(academy)}"] == cast.moss_bank.pupils

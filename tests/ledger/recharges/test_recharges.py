@@ -102,18 +102,22 @@ def test_a_late_payer_is_reminded_once_a_day_with_one_email(seven, sign_in, emai
     assert remind(late) == []
 
 
-def test_whoever_is_owed_by_a_closed_school_hears_that_nobody_is_reminded(seven, news_to):
+def test_whoever_is_owed_by_a_closed_school_hears_once_that_nobody_is_reminded(seven, told):
     seven.issued()
+    seven.issued(title="First aid")
     let_it_be_late()
     School.objects.filter(pk=seven.schools[1].pk).update(status=School.Status.CLOSED)
+    told()
     remind_school(seven.schools[1])
+    assert list(told()) == [seven.heads[1].email]
     seven.schools[1].posts.update(ends_on=timezone.localdate())
-    Recharge.objects.update(reminded_at=None)
 
-    remind_school(seven.schools[1])
+    for _ in range(2):
+        Recharge.objects.update(reminded_at=None)
+        remind_school(seven.schools[1])
 
-    (line,) = [line for line in news_to(seven.heads[0]) if "nobody there gets reminders" in line]
-    assert "School 102 still owes £178.58" in line
+    leaders = (seven.heads[0].email, "sbm@cluster.example")
+    assert told() == dict.fromkeys(leaders, ["School 102 has closed and still owes £357.15"])
 
 
 @pytest.mark.django_db(transaction=True)

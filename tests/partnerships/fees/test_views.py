@@ -7,13 +7,14 @@ from django.utils import timezone
 from ledger import actions as ledger
 from ledger.corrections.actions import correct
 from ledger.models import Agreement
+from ledger.recharges.actions import remind_school
 from ledger.refusals import left_before_the_year
 from outbox.models import Email
 from partnerships import years
 from partnerships.fees import actions
 from partnerships.models import FeeScheme
 from tests import factories
-from tests.closing import converts
+from tests.closing import LATER, converts
 from tests.pages import confirm, press, queries, send, submit, text
 from tests.present import NOW
 
@@ -171,3 +172,29 @@ def test_whoever_ends_a_membership_is_warned_of_next_years_fee(cast, collect, si
 
     assert ("It has already been asked for the 2027/28 fee" in text(page)) is (year == 2027)
     assert "2026/27 fee" not in text(page)
+
+
+def test_an_academy_counts_as_asked_for_its_old_schools_fee_but_an_officer_reads_nothing_of_fees(
+    cast, collect, sign_in
+):
+    collect(2027)
+    academy = converts(cast.moss_bank, by=cast.officer)
+
+    url = reverse("partnerships:end_membership", args=[cast.partnership.memberships.get(school=academy).pk])
+
+    pages = [text(sign_in(person).get(url)) for person in (cast.lead, cast.officer)]
+    assert [("End the membership" in each, "2027/28 fee" in each) for each in pages] == [(True, True), (True, False)]
+
+
+def test_the_lead_hears_that_a_closed_school_still_owes_its_fee(cast, collect, told, time_machine):
+    invoice = collect().invoice
+    for share in invoice.shares.needing_agreement().unanswered():
+        Agreement.objects.create(share=share, agreed_at=timezone.now(), given_by=cast.lead)
+    ledger.issue(invoice, by=cast.lead)
+    converts(cast.moss_bank, by=cast.officer)
+    time_machine.move_to(LATER)
+    told()
+
+    remind_school(cast.moss_bank)
+
+    assert told() == {cast.lead.email: [f"{cast.moss_bank} has closed and still owes £255.00"]}

@@ -454,10 +454,11 @@ def test_nothing_is_charged_for_days_after_a_school_has_closed(cast, add, agree,
 
 
 @pytest.mark.parametrize("who", ["moss_bank", "brook_lane"])
-@pytest.mark.parametrize(("closes_on", "is_overcharged"), [("2027-01-14", True), ("2027-01-29", False)])
+@pytest.mark.parametrize(("closes_on", "is_overcharged"), [("2027-01-14", True), ("2027-01-22", False)])
 def test_the_employer_hears_of_days_that_were_charged_before_the_register_said_closed(
     cast, add, agree, now, news_to, emails_to, who, closes_on, is_overcharged
 ):
+    ClosedDay.objects.create(school=cast.moss_bank, day="2027-01-28", reason="INSET")
     add(cast.moss_bank)
     agree()
     charged_in(now, 2)
