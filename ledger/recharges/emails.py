@@ -37,12 +37,13 @@ def late(recharges, *, by):
 
 
 def _nobody_to_remind(school, recharges):
-    """Whoever waits for the money of a closed `school` would think that it's being reminded. They are told once."""
+    """Whoever waits for the money of a closed `school` would think that it's being reminded. They are told once,
+    and again when more is late."""
     for payee in dict.fromkeys(each.payee for each in recharges):
         theirs = [each for each in recharges if each.payee == payee]
         to = members.budget_holders([payee]) if is_member(payee) else people_with(MONEY_MANAGERS, on=payee.group)
         said = {"school": school, "recharges": theirs, "total": pounds(sum(each.unrecorded_pence for each in theirs))}
-        once = f"owes {label_of(payee)}"
+        once = f"owes {label_of(payee)} {max(each.due_on for each in theirs)}"
         outbox.send("ledger/recharges/emails/nobody_to_remind", to=to, about=school, once=once, **said)
 
 

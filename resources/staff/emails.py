@@ -83,7 +83,8 @@ def _overcharged(shared, school):
     first, last = school.closes_on + DAY, shared.charged_until - DAY
     if shared.is_free or last < first:
         return ""
-    if not any(CLOSED_FOR_GOOD in visit.missed.values() for visit in visits(shared, first, last)):
+    lost = [visit for visit in visits(shared, first, last) if CLOSED_FOR_GOOD in visit.missed.values()]
+    if not any(school.pk in (shared.employer_id, visit.time.place_id, *visit.missed) for visit in lost):
         return ""
     return f"Days up to {dates.day(last)} were charged before we knew, so check whether those recharges need correcting"
 

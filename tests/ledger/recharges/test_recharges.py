@@ -117,7 +117,22 @@ def test_whoever_is_owed_by_a_closed_school_hears_once_that_nobody_is_reminded(s
         remind_school(seven.schools[1])
 
     leaders = (seven.heads[0].email, "sbm@cluster.example")
-    assert told() == dict.fromkeys(leaders, ["School 102 has closed and still owes £357.15"])
+    assert told() == {address: ["School 102 has closed, and £357.15 is overdue"] for address in leaders}
+
+
+def test_they_hear_again_when_more_of_a_closed_schools_debt_is_late(seven, told, time_machine):
+    seven.issued()
+    let_it_be_late()
+    seven.issued(title="First aid")
+    School.objects.filter(pk=seven.schools[1].pk).update(status=School.Status.CLOSED)
+    seven.schools[1].posts.update(ends_on=timezone.localdate())
+    remind_school(seven.schools[1])
+    told()
+    time_machine.move_to("2027-03-01T12:00Z")
+
+    remind_school(seven.schools[1])
+
+    assert told()[seven.heads[0].email] == ["School 102 has closed, and £357.15 is overdue"]
 
 
 @pytest.mark.django_db(transaction=True)

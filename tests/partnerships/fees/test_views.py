@@ -197,4 +197,4 @@ def test_the_lead_hears_that_a_closed_school_still_owes_its_fee(cast, collect, t
 
     remind_school(cast.moss_bank)
 
-    assert told() == {cast.lead.email: [f"{cast.moss_bank} has closed and still owes £255.00"]}
+    assert told() == {cast.lead.email: [f"{cast.moss_bank} has closed, and £255.00 is overdue"]}

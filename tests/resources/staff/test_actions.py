@@ -471,6 +471,22 @@ def test_the_employer_hears_of_days_that_were_charged_before_the_register_said_c
     assert ("Days up to Sunday 31 January 2027 were charged before we knew" in said) is is_overcharged
 
 
+def test_a_school_is_not_said_to_be_overcharged_because_another_closed_before_it(cast, add, agree, now, news_to):
+    add(cast.moss_bank)
+    add(cast.ferndale, weekday=1, place=cast.ferndale)
+    agree()
+    School.objects.filter(pk=cast.moss_bank.pk).update(status=School.Status.CLOSED, closes_on="2027-01-14")
+    now.move_to("2027-01-15T09:00Z")
+    tasks.withdraw_from_closed_schools()
+    charged_in(now, 2)
+    School.objects.filter(pk=cast.ferndale.pk).update(status=School.Status.CLOSED, closes_on="2027-01-27")
+
+    tasks.withdraw_from_closed_schools()
+
+    said = news_to(cast.lender)[-1]
+    assert (f"{cast.ferndale} has closed" in said, "before we knew" in said) == (True, False)
+
+
 def test_a_school_that_leaves_gives_up_the_times_that_were_added_later_too(cast, therapist, add, agree, now):
     for weekday in (3, 1):
         add(cast.moss_bank, weekday=weekday)
