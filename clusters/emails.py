@@ -122,7 +122,7 @@ def school_followed(membership, *, successors, moving, by):
     are the posts whose holders are invited there."""
     old = membership.school
     new = listed([f"{school.name_beside(old)} from {dates.short_day(day)}" for school, day in successors.items()])
-    line = f"{old} is followed by {new}. Its places on courses and panels, bookings and awards don’t move"
+    line = f"{old} is followed by {new}. Its course places, panel seats, bookings and awards don’t move"
     line = ". ".join([line, *only_invited(old, successors)])
     there = [*school.posts.not_ended() for school in successors]
     _tell_organisers(line, membership, staying=[post.user_id for post in [*moving, *there]], by=by)

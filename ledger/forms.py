@@ -3,7 +3,7 @@
 from django import forms
 from django.utils import timezone
 
-from clusters.successions.pupils import count_as_before
+from clusters.successions.pupils import fill_in_pupils
 from common import dates
 from common.editing import SharedForm
 from common.forms import DateField, PoundsField, ReasonField, VatField
@@ -94,7 +94,7 @@ class InvoiceForm(SharesForm, forms.ModelForm):
         at_first = {"payer": _only_one(schools, schools_of_user), "split": self.initial.get("split") or Split.EQUAL}
         self.former = [] if invoice.is_fee else former_members(invoice.group)
         schools += [school for school in self.former if school not in schools]
-        self.as_before = count_as_before(schools)
+        self.with_old_pupils = fill_in_pupils(schools)
         self.fields["split"].choices = Split.choices
         self.fields["cfr_code"].choices = [("", "Not stated"), *CfrCode.choices]
         names = [(key_of(school), self.name_of(school)) for school in schools]
@@ -189,15 +189,15 @@ class InvoiceForm(SharesForm, forms.ModelForm):
                 cleaned["weights_source"] = invoice.weights_source
             else:
                 cleaned["weights_source"], invoice.weights_on = SOURCES[split], self._date_of_figures(split)
-                if split == Split.PUPILS and self.as_before.keys() & self.parts.keys():
-                    cleaned["weights_source"] += ", or at a new school’s old one"
+                if split == Split.PUPILS and self.with_old_pupils.keys() & self.parts.keys():
+                    cleaned["weights_source"] += " (for a new school, those of its old school)"
                     self._refuse_same_pupils()
         if not invoice.is_fee:
             self.payers = self._payers(cleaned.get("payer"))
         return cleaned
 
     def _refuse_same_pupils(self):
-        for school, old in self.as_before.items():
+        for school, old in self.with_old_pupils.items():
             if school in self.parts and old & self.parts.keys():
                 self.add_error(None, f"{school} and its old school have the same pupils. Untick one of them")
 

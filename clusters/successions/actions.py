@@ -262,7 +262,8 @@ def _say_what_stopped(before, *, by):
                 "contracts, shared staff, cover and lending that stopped then don’t start again by themselves, and "
                 "nothing is charged for them. Please agree with the other schools what to set up again"
             )
-            groups = {each.group for each in (*school.memberships.not_ended(), *_ended_lately([school]))}
+            memberships = [*school.memberships.not_ended().select_related("group"), *_ended_lately([school])]
+            groups = {each.group for each in memberships}
             to = [*members.leaders_of(school), *(person for group in groups for person in members.organisers(group))]
             outbox.tell(text, to=to, about=school, must_act=True, by=by)
 

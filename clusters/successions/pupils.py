@@ -3,20 +3,23 @@
 from clusters.models import Succession
 
 
-def count_as_before(schools):
-    """Give those of `schools` that have no number of pupils, without saving, that of the schools that they replace.
-    Returns {each that got one: its old schools}. No query while all have their own."""
-    uncounted, counted = [school for school in schools if school.pupils is None and not school.is_partner], {}
-    links = Succession.objects.not_dismissed()
-    earlier = links.filter(successor__in=uncounted).values("predecessor")
-    links = list(links.filter(predecessor__in=earlier).select_related("predecessor")) if uncounted else []
+def fill_in_pupils(schools):
+    """Set `pupils` on each of `schools` that has none, from the schools that it replaces. Nothing is saved.
+    Returns {school that was filled in: its old schools}."""
+    uncounted = [school for school in schools if school.pupils is None and not school.is_partner]
+    if not uncounted:
+        return {}
+    standing = Succession.objects.not_dismissed()
+    old_schools = standing.filter(successor__in=uncounted).values("predecessor")
+    links = list(standing.filter(predecessor__in=old_schools).select_related("predecessor"))
+    filled = {}
     for school in uncounted:
         old = {link.predecessor for link in links if link.successor_id == school.pk}
         if old and all(_takes_all(school, link) for link in links if link.predecessor in old):
             school.pupils = sum(each.pupils for each in old)
             school.census_on = min(filter(None, (each.census_on for each in old)), default=None)
-            counted[school] = old
-    return counted
+            filled[school] = old
+    return filled
 
 
 def _takes_all(school, link):

@@ -2,7 +2,7 @@
 
 from django import forms
 
-from clusters.successions.pupils import count_as_before
+from clusters.successions.pupils import fill_in_pupils
 from common.editing import show_instead
 from common.forms import PoundsField, ReasonField, VatField
 from common.money import pounds
@@ -42,7 +42,7 @@ class CorrectionForm(SharesForm, ReasonForm):
         self.initial["seen"] = last_correction(invoice)
         schools = members_and([*self.before, *source_of(invoice).schools], invoice.group)
         if self.chosen_split == Split.PUPILS:
-            count_as_before(schools)
+            fill_in_pupils(schools)
         for school in schools:
             now, key = self.before.get(school, ShareNow(school)), key_of(school)
             self.initial |= {f"takes_{key}": now.takes_part, f"figure_{key}": self._figure(now)}

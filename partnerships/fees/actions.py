@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from clusters import history, members
 from clusters.models import Group, School, Succession
-from clusters.successions.pupils import count_as_before
+from clusters.successions.pupils import fill_in_pupils
 from common import constraints, editing
 from common.money import pounds
 from ledger import actions as ledger
@@ -54,7 +54,7 @@ class Bill:
     """The date of the oldest numbers of pupils."""
     joining: list[School]
     """Those that join later, before the year is over. They can't be asked yet."""
-    as_before: list[School]
+    with_old_pupils: list[School]
     """Those that pay for the pupils of their old schools."""
 
     @property
@@ -70,7 +70,7 @@ class Bill:
         if school.is_partner:
             return "An organisation’s fee"
         rates, pupils = self.scheme, f"{school.pupils or 0:,} pupils at {pounds(self.scheme.pupil_pence)}"
-        pupils += ", as at its old school" if school in self.as_before else ""
+        pupils += ", as at its old school" if school in self.with_old_pupils else ""
         if not rates.pupil_pence:
             return "A school’s fee"
         return f"{pounds(rates.school_pence)} and {pupils}" if rates.school_pence else pupils
@@ -97,7 +97,7 @@ def bill_of(partnership, year):
     joining = [each for each in joining if each.pk not in paid_for]
     joining += [each for each in _awaited_academies(closed) if each not in in_year]
     schools = [member for member in joined if not member.is_partner]
-    as_before = count_as_before(schools) if scheme.pupil_pence else {}
+    with_old_pupils = fill_in_pupils(schools) if scheme.pupil_pence else {}
     partners = members.budget_holders_by_school([member for member in joined if member.is_partner])
     uncounted = [str(school) for school in schools if scheme.pupil_pence and school.pupils is None]
     if uncounted:
@@ -111,7 +111,7 @@ def bill_of(partnership, year):
         raise ValidationError("At these rates nobody pays anything. Change the rates, or add members first.")
     left_out = [partner for partner, people in partners if scheme.partner_pence and not people]
     dates = [school.census_on for school in schools if scheme.pupil_pence and school.census_on]
-    return Bill(scheme, amounts, left_out, min(dates, default=None), joining, list(as_before))
+    return Bill(scheme, amounts, left_out, min(dates, default=None), joining, list(with_old_pupils))
 
 
 def _awaited_academies(closed):

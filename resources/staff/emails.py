@@ -83,8 +83,8 @@ def _overcharged(shared, school):
     first, last = school.closes_on + DAY, shared.charged_until - DAY
     if shared.is_free or last < first:
         return ""
-    lost = [visit for visit in visits(shared, first, last) if CLOSED_FOR_GOOD in visit.missed.values()]
-    if not any(school.pk in (shared.employer_id, visit.time.place_id, *visit.missed) for visit in lost):
+    after_closing = [visit for visit in visits(shared, first, last) if CLOSED_FOR_GOOD in visit.missed.values()]
+    if not any(school.pk in (shared.employer_id, visit.time.place_id, *visit.missed) for visit in after_closing):
         return ""
     return f"Days up to {dates.day(last)} were charged before we knew, so check whether those recharges need correcting"
 

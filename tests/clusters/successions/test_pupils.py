@@ -4,7 +4,7 @@ import pytest
 from django.utils import timezone
 
 from clusters.models import School, Succession
-from clusters.successions.pupils import count_as_before
+from clusters.successions.pupils import fill_in_pupils
 from ledger import actions as ledger
 from ledger.corrections.forms import CorrectionForm
 from ledger.forms import InvoiceForm
@@ -26,7 +26,7 @@ def merged(db):
 
 
 def test_it_has_those_of_all_its_old_schools(merged):
-    assert list(count_as_before([merged])) == [merged]
+    assert list(fill_in_pupils([merged])) == [merged]
     assert merged.pupils == 330
 
 
@@ -42,7 +42,7 @@ def test_it_has_none_unless_all_of_them_are_known_to_go_to_it(merged, doubt):
     else:
         School.objects.filter(pupils=90).update(pupils=None)
 
-    assert count_as_before([merged]) == {}
+    assert fill_in_pupils([merged]) == {}
     assert merged.pupils is None
 
 
@@ -71,7 +71,7 @@ def test_a_shared_invoice_can_be_split_by_them(cast, academy):
 
     assert form.errors == {}
     assert form.parts[academy] == cast.moss_bank.pupils
-    assert form.instance.weights_source.endswith("or at a new school’s old one")
+    assert form.instance.weights_source.endswith("(for a new school, those of its old school)")
 
 
 def test_they_do_not_count_for_the_old_school_too(cast, academy):
