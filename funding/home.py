@@ -10,10 +10,10 @@ from common import dates
 from common.money import pounds
 from common.todo import AT_MOST, ToDo, soonest
 from common.wording import count
-from funding.models import Budget, FundingRequest, PanelMember, Round
+from funding.models import Budget, FundingRequest, Instalment, PanelMember, Round
 from funding.panel.seats import why_not_answered_by
 from ledger.models import Recharge
-from ledger.parties import former_schools_of
+from ledger.parties import former_schools_of, works_at
 
 
 def waiting_for(user):
@@ -21,7 +21,8 @@ def waiting_for(user):
     if not roles_of(user).awarding:
         return []
     disagreements = _to_answer(user, FundingRequest.objects.filter(budget__group__in=_run_by(user)))
-    return soonest([*_panels(user), *_own(user), *disagreements, *_to_plan(user), *_to_pay(user), *_to_record(user)])
+    payments = [*_to_move(user), *_to_pay(user), *_to_record(user)]
+    return soonest([*_panels(user), *_own(user), *disagreements, *_to_plan(user), *payments])
 
 
 def waiting_in(authority, officer):
@@ -92,6 +93,19 @@ def _to_plan(user):
         else:
             text = f"The panel of {dates.short_day(panel.meets_on)} left a request undecided"
             yield ToDo(text, str(budget), "Open", budget.get_absolute_url(), about=budget.group)
+
+
+def _to_move(user):
+    """Awards that would go on being paid to a school that has closed."""
+    groups = roles_of(user).places_with("group", WHO_MAY[Permission.FUNDING_RUN])
+    instalments = Instalment.objects.of_closed_schools(groups).select_related("school", "request")
+    for each in instalments.order_by("request", "due_on").distinct("request") if groups else ():
+        verb, button = ("ask a colleague to move", "Open") if works_at(each.school, user) else ("move", "Move")
+        text, url = (
+            f"{each.school.short_name} has closed: {verb} its award",
+            reverse("funding:move_award", args=[each.request_id]),
+        )
+        yield ToDo(text, str(each.request), button, url, each.due_on, each.school)
 
 
 def _to_pay(user):

@@ -21,6 +21,7 @@ from funding.terms import terms_from
 from ledger import actions as ledger
 from ledger.models import Recharge, SharedInvoice
 from ledger.parties import works_at, you_work_at
+from ledger.statements.statement import years
 from outbox.models import label_of
 
 
@@ -121,12 +122,27 @@ def why_not_paid_by(user, due):
 
 @transaction.atomic
 def pay(budget, *, by):
-    """Let the fund pay all that is due now: issue one recharge to each school. Whoever manages the group's money then
-    records the payments, and the schools confirm them. Returns the SharedInvoice."""
+    """Let the fund pay all that is due now: issue one recharge to each school for each financial year. Whoever manages
+    the group's money then records the payments, and the schools confirm them. Returns the latest SharedInvoice."""
     budget = Budget.objects.locked(budget)
-    due = list(Instalment.objects.of_budget(budget).due().select_related("school"))
+    due = list(Instalment.objects.of_budget(budget).due().for_paying())
     if refusal := why_not_paid_by(by, due):
         raise ValidationError(refusal)
+    invoices = [_issue(budget, of_year, by=by) for of_year in by_financial_year(due)]
+    to_be_sent(budget, sum(each.pence for each in due), by=by)
+    return invoices[-1]
+
+
+def by_financial_year(instalments):
+    """`instalments`, which are `for_paying`, in lists of one financial year. Maintained schools and academies begin
+    theirs in different months, so a list ends where the year of any of the schools does."""
+    schools, found = schools_of(instalments), {}
+    for each in instalments:
+        found.setdefault(frozenset(years(school, each.due_on)[0] for school in schools), []).append(each)
+    return list(found.values())
+
+
+def _issue(budget, due, *, by):
     owed = Counter()
     for each in due:
         owed[each.school] -= each.pence
@@ -144,7 +160,6 @@ def pay(budget, *, by):
     )
     invoice = ledger.issue(ledger.draft(invoice, parts=dict(owed), payers={}, by=by), by=by)
     Instalment.objects.filter(pk__in=[each.pk for each in due]).update(invoice=invoice)
-    to_be_sent(budget, -invoice.net_pence, by=by)
     return invoice
 
 

@@ -1,9 +1,10 @@
 """What is paid to which school, and when."""
 
 from django.db import models
-from django.db.models import Q, Sum
+from django.db.models import F, Q, Sum
 from django.utils import timezone
 
+from clusters.models import School
 from common.money import pounds
 
 
@@ -29,6 +30,14 @@ class InstalmentQuerySet(models.QuerySet):
 
     def for_listing(self):
         return self.select_related("school", "invoice__credit_note").order_by("due_on", "school__name", "pk")
+
+    def for_paying(self):
+        return self.for_listing().select_related("school__authority")
+
+    def of_closed_schools(self, groups):
+        """The unpaid ones of open `groups` that are due after their school has closed."""
+        rows = self.unpaid().filter(request__budget__group__in=groups, request__budget__group__closed_at=None)
+        return rows.filter(school__status=School.Status.CLOSED).exclude(due_on__lte=F("school__closes_on"))
 
 
 class Instalment(models.Model):

@@ -20,14 +20,14 @@ from outbox.models import label_of
 @requires(Permission.FUNDING_SET, on=Budget)
 def pay(request, budget):
     """Let the fund pay all that is due to the schools."""
-    due = Instalment.objects.of_budget(budget).due().for_listing()
+    due = Instalment.objects.of_budget(budget).due().for_paying()
     records = request.user.has_perm(Permission.RECHARGE_RECORD, budget.group)
     who = "you record" if records else "the group’s organiser or business manager records"
-    holder_gone = _holder_gone(budget)
+    holder_gone, has_several_years = _holder_gone(budget), len(actions.by_financial_year(due)) > 1
 
     def act(_):
         invoice = actions.pay(budget, by=request.user)
-        return invoice if request.user.has_perm(Permission.INVOICE_VIEW, invoice) else budget
+        return budget if has_several_years or not request.user.has_perm(Permission.INVOICE_VIEW, invoice) else invoice
 
     return form_page(
         request,
@@ -38,6 +38,7 @@ def pay(request, budget):
         warnings=[*holder_gone, *_schools_gone(budget, due), *_paid_before(request.user, budget, due)],
         rows=[(each.school, pounds(each.pence)) for each in due],
         happens=[
+            *(["What was due in different financial years is paid separately"] if has_several_years else []),
             "Each school gets an email about what it is paid",
             "Those who hold or manage the money see it in their daily summary",
             f"Once the money has gone, {who} it. It counts when the school confirms it",
@@ -86,7 +87,7 @@ def _paid_before(user, budget, due):
 @as_strict_as(Permission.FUNDING_SET)
 @requires(Permission.FUNDING_RUN, on=FundingRequest.objects.awarded().for_guard())
 def move_award(request, asks):
-    """A pupil moves, or a school needs the money no longer."""
+    """A pupil moves, or a school closes or needs the money no longer."""
     unpaid = asks.instalments.unpaid().for_listing()
     left, paid_to = sum(each.pence for each in unpaid), actions.schools_of(unpaid)
     return form_page(
@@ -95,6 +96,7 @@ def move_award(request, asks):
         lambda form: actions.move(asks, **form.cleaned_data, by=request.user),
         title="Has something changed?",
         lead=f"{pounds(left)} of “{asks}” is still to be paid to {listed(map(str, paid_to))}." if left else "",
+        warnings=[f"{school} has closed." for school in paid_to if school.is_closed],
         happens=[
             "The schools concerned get an email",
             "Money already paid isn’t affected",

@@ -14,7 +14,7 @@ from funding.panel import actions as panel
 from funding.requests.actions import send_back
 from tests import factories
 from tests.closing import converts
-from tests.pages import pages_in, words
+from tests.pages import pages_in, press, words
 
 
 def said(user):
@@ -95,3 +95,35 @@ def test_a_request_that_the_panel_left_undecided_is_not_forgotten(money, cast, s
     with time_machine.travel(day + timedelta(days=1)):
         assert said(cast.organiser) == [f"The panel of {dates.short_day(day)} left a request undecided"]
         assert "No decision has been recorded yet" in words(sign_in(cast.member).get(request.get_absolute_url()))
+
+
+def test_the_award_of_a_closed_school_waits_to_be_moved(money, cast, sign_in):
+    money.award(money.request(terms=3), by=cast.of_cluster.chair)
+    academy = converts(cast.moss_bank, by=cast.officer)
+    roles_of(cast.organiser)
+    (thing,) = [each for each in waiting_for(cast.organiser) if "closed" in each.text]
+    assert thing.text == "Moss Bank has closed: move its award"
+
+    with time_machine.travel(academy.opened_on + timedelta(hours=36)):
+        client = sign_in(cast.organiser)
+        page = client.get(thing.url)
+        assert "Moss Bank Primary School has closed." in words(page)
+        press(client, page, school=academy.pk)
+
+        assert thing.text not in said(cast.organiser)
+
+
+def test_whoever_works_at_the_academy_is_asked_to_find_a_colleague_to_move_it(money, cast):
+    money.award(money.request(terms=2), by=cast.of_cluster.chair)
+    factories.post(cast.organiser, converts(cast.moss_bank, by=cast.officer), "sbm")
+    roles_of(cast.organiser)
+
+    assert "Moss Bank has closed: ask a colleague to move its award" in said(cast.organiser)
+
+
+def test_what_was_due_before_a_school_closed_is_only_to_be_paid(money, cast):
+    money.award(money.request(terms=1), by=cast.of_cluster.chair)
+    converts(cast.moss_bank, by=cast.officer)
+    roles_of(cast.organiser)
+
+    assert said(cast.organiser) == ["Pay £1,000.00 to schools"]

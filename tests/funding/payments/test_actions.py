@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 from pypdf import PdfReader
 
-from clusters.models import Group
+from clusters.models import Group, School
 from funding.models import FundingRequest
 from funding.payments import actions
 from funding.results.actions import ask_for_review
@@ -331,3 +331,29 @@ def test_an_instalment_that_is_paid_after_the_years_end_is_an_accrual(money, cas
 
     page = words(sign_in(cast.member).get(reverse("ledger:statement", args=[cast.moss_bank.pk]), {"year": "2026-04"}))
     assert invoice.title in page.partition("Accruals")[2]
+
+
+def test_instalments_of_two_financial_years_are_paid_separately(money, cast, time_machine, sign_in):
+    money.award(money.request(terms=2), by=cast.organiser)
+    time_machine.move_to("2027-04-20T09:00Z")
+    client = sign_in(cast.organiser)
+    page = client.get(at("pay", money.budget))
+
+    assert "different financial years is paid separately" in words(page)
+    press(client, page)
+
+    paid = Recharge.objects.order_by("pk").values_list("invoice__title", "net_pence")
+    assert list(paid) == [("SEND money, spring term", -100_000), ("SEND money, summer term", -100_000)]
+    statement = sign_in(cast.member).get(reverse("ledger:statement", args=[cast.moss_bank.pk]), {"year": "2026-04"})
+    accruals = words(statement).partition("Accruals")[2]
+    assert "spring term" in accruals
+    assert "summer term" not in accruals
+    assert money.budget.fund.balance() == 1_000_000 - 200_000
+
+
+def test_an_academy_whose_year_goes_on_in_april_is_paid_once(money, cast, time_machine):
+    money.award(money.request(terms=2), by=cast.organiser)
+    School.objects.filter(pk=cast.moss_bank.pk).update(type="Academy converter")
+    time_machine.move_to("2027-04-20T09:00Z")
+
+    assert actions.pay(money.budget, by=cast.organiser).net_pence == -200_000
