@@ -38,7 +38,7 @@ def late(recharges, *, by):
 
 def _nobody_to_remind(school, recharges):
     """Whoever waits for the money of a closed `school` would think that it's being reminded. They are told once,
-    and again when more is late."""
+    and again when the latest due date among what is late changes."""
     for payee in dict.fromkeys(each.payee for each in recharges):
         theirs = [each for each in recharges if each.payee == payee]
         to = members.budget_holders([payee]) if is_member(payee) else people_with(MONEY_MANAGERS, on=payee.group)

@@ -8,6 +8,7 @@ from django.contrib.auth import get_user
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.html import escape
 
 from common import dates
 from partnerships import years
@@ -98,6 +99,20 @@ def test_one_press_leads_from_a_theme_to_a_course(cast, lead, page, answered):
     link = f"{reverse('training:commission', args=[cast.partnership.slug])}?title=Managing%20safely"
 
     assert f'href="{link}"' in text(lead.get(page("audit", answered)))
+
+
+def test_the_lead_makes_a_theme_a_priority_of_the_audits_year(cast, lead, page, answered, sign_in, answer):
+    answer(factories.membership(cast.partnership, factories.school()).school, "Reading", by=cast.lead)
+    actions.close(answered, by=cast.lead)
+    link = f"{page('new_priority')}?year=2027&title=Managing%20safely"
+
+    assert f'href="{escape(link)}"' in lead.get(page("audit", answered)).text
+    press(lead, lead.get(link), reason="Two schools chose it")
+
+    assert list(cast.partnership.priorities.values_list("title", "year")) == [("Managing safely", 2027)]
+    for_member = text(sign_in(cast.member).get(page("audit", answered)))
+    assert "What is needed most" in for_member
+    assert "Make it a priority" not in for_member
 
 
 def test_groups_of_every_kind_ask_their_schools(cast, sign_in, open_audit, page):
