@@ -3,7 +3,7 @@
 from django.core import signing
 from django.urls import reverse
 
-from clusters.models import School
+from clusters.models import School, Succession
 from clusters.permissions.roles import roles_of
 from clusters.permissions.scope import follow
 from common.links import absolute
@@ -19,13 +19,13 @@ def reply_link(row, school, person):
 
 def read_link(token, rows):
     """(the one of `rows`, the school, the person) of such a link; None for one that we never wrote, or whose reader no
-    longer answers for the school."""
+    longer answers for the school, nor for the academy that it has become."""
     try:
         person, (row, school) = read_token(token, purpose=rows.model.REPLY_PAGE)
     except signing.BadSignature:
         return None
     row = rows.filter(pk=row).first()
-    is_known = row and person.is_active and person.has_joined
-    if is_known and school in roles_of(person).seats.get(follow(row.SCOPE.group, row), ()):
-        return row, School.objects.get(pk=school), person
-    return None
+    if not (row and person.is_active and person.has_joined):
+        return None
+    school = Succession.objects.now_among(roles_of(person).seats.get(follow(row.SCOPE.group, row), ()), school)
+    return (row, School.objects.get(pk=school), person) if school else None

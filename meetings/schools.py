@@ -87,19 +87,28 @@ def rows_of(meeting, posts=None):
     posts = posts or members.seated_posts(meeting.group, day)
     answers = _by_school(meeting.answers.select_related("given_by"), posts)
     attendance = _by_school(meeting.attendances.select_related("person"), posts) if meeting.has_begun else {}
-    came = [school for school, row in attendance.items() if row.state == Attendance.State.PRESENT]
-    followed = _successors_of([school for school in came if school not in posts])
+    answers = {school: each for school, each in answers.items() if each.schedule_version == meeting.schedule_version}
+    if meeting.has_begun and not attendance:
+        answers = _of_former_schools(answers, posts) | answers
+    followed = _successors_of([school for school in attendance if school not in posts])
+    schools = [school for school in posts if school in attendance or school.pk not in followed]
     rows = []
-    for school in dict.fromkeys([*(each for each in posts if each.pk not in followed), *attendance]):
-        answer = answers.get(school)
-        current = answer if answer and answer.schedule_version == meeting.schedule_version else None
+    for school in dict.fromkeys([*schools, *attendance]):
         is_host = school.pk == meeting.host_school_id
-        rows.append(SchoolRow(school, posts.get(school, []), current, attendance.get(school), is_host))
+        rows.append(SchoolRow(school, posts.get(school, []), answers.get(school), attendance.get(school), is_host))
     return rows
 
 
+def _of_former_schools(answers, schools):
+    """{one of `schools`: the one of `answers` that it gave before it converted}. After a merger, "coming" counts."""
+    gone = sorted(answers.keys() - schools, key=lambda school: (kind_of(answers[school]) == "yes", school.pk))
+    by_id = {school.pk: school for school in schools}
+    became = Succession.objects.former_schools(by_id) if gone else {}
+    return {by_id[became[school.pk]]: answers[school] for school in gone if school.pk in became}
+
+
 def _successors_of(schools):
-    """The ids of the academies that `schools` became. After a backdated conversion, one that came isn't also absent."""
+    """The ids of the academies that `schools` became. After a backdated conversion, a school is listed once."""
     confirmed = Succession.objects.confirmed()
     return set(confirmed.filter(predecessor__in=schools).values_list("successor", flat=True)) if schools else set()
 

@@ -69,6 +69,10 @@ class SuccessionQuerySet(ScopedQuerySet):
             step = {link.predecessor_id: found[link.predecessor_id] for link in links if link.has_earlier}
         return found
 
+    def now_among(self, school_ids, school_id):
+        """Which of `school_ids` this school is, or has become; None if it's none of them."""
+        return school_id if school_id in school_ids else self.former_schools(school_ids).get(school_id)
+
     def with_something_to_move(self):
         """Those whose old school is in a group, or was until it closed, or still has people."""
         memberships = apps.get_model("clusters", "Membership").objects.movable()

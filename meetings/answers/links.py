@@ -9,6 +9,7 @@ from django.core import signing
 from django.urls import reverse
 
 from accounts.models import User
+from clusters.models import Succession
 from common.links import absolute
 from meetings.answers.questions import answers_to, questions_for
 from meetings.models import Meeting
@@ -25,12 +26,14 @@ def answer_link(meeting, school, person):
 
 
 def read_link(token):
-    """The Question of a link; None for one that we never wrote, or whose reader no longer answers for the school."""
+    """The Question of a link; None for one that we never wrote, or whose reader no longer answers for the school,
+    nor for the academy that it has become."""
     try:
         person, (meeting, school) = read_token(token, purpose=PURPOSE)
     except signing.BadSignature:
         return None
-    return next((question for question in _questions(person, meeting) if question.school.pk == school), None)
+    questions = {question.school.pk: question for question in _questions(person, meeting)}
+    return questions.get(Succession.objects.now_among(questions, school))
 
 
 def reply_address(meeting, person):

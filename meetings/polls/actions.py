@@ -206,7 +206,7 @@ def choose(date, *, reason="", by):
         raise ValidationError(poll.why_closed if poll.cancelled_at else "That date has gone. Choose another.")
     of_members = date.answers.filter(school__in=members.member_schools(poll.group))
     answers = list(of_members.select_related("school", "given_by").order_by("school__name"))
-    ruled_out = [each.school.short_name for each in answers if each.choice == PollAnswer.Choice.NO]
+    ruled_out = [school.short_name for column in Grid(poll).columns if column.date == date for school in column.no]
     if ruled_out and not reason:
         raise ValidationError({"reason": f"Give a reason for choosing this date, as {listed(ruled_out)} can’t come"})
     meeting = Meeting(

@@ -8,7 +8,7 @@ from django.utils import timezone
 from django.utils.functional import cached_property
 
 from clusters import members
-from clusters.models import School
+from clusters.models import School, Succession
 from clusters.schools.models import in_number
 from common import dates
 from common.templatetags.kit import MOST_MARKS
@@ -69,6 +69,8 @@ class Grid:
         self.posts = members.seated_posts(poll.group, self.ended_at and timezone.localdate(self.ended_at))
         answers = PollAnswer.objects.filter(date__poll=poll).order_by("given_at")
         given = {(answer.date_id, answer.school_id): answer.choice for answer in answers}
+        if poll.closes_at <= (self.ended_at or timezone.now()):
+            given = _of_former_schools(answers, {school.pk for school in self.posts}) | given
         self.answered_by = {answer.school_id: answer.given_by_id for answer in answers}
         self.columns = [
             Column(date, {school: given.get((date.pk, school.pk), "wait") for school in self.posts})
@@ -151,6 +153,15 @@ class Grid:
         if self.best.no or self.best.maybe:
             return f"{self.best.date.day} suits best: {self.best.summary}"
         return f"{self.best.date.day} suits {'them all' if self.all_answered else 'everyone who has answered'}"
+
+
+def _of_former_schools(answers, schools):
+    """{(date's id, one of the ids `schools`): what it chose before it converted}, for when it's too late to ask again.
+    After a merger, the worse answer counts."""
+    gone = [answer for answer in answers if answer.school_id not in schools]
+    became = Succession.objects.former_schools(schools) if gone else {}
+    gone.sort(key=lambda answer: ("yes", "maybe", "no").index(answer.choice))
+    return {(each.date_id, became[each.school_id]): each.choice for each in gone if each.school_id in became}
 
 
 def ruled_out_before(grid):

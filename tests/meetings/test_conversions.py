@@ -1,0 +1,124 @@
+"""What a school said of a meeting still counts once it has become an academy."""
+
+from datetime import UTC, date, datetime
+
+import pytest
+from django.core.exceptions import ValidationError
+
+from clusters.models import School
+from clusters.successions import actions as successions
+from meetings.actions import schedule
+from meetings.answers import actions as answers
+from meetings.answers.links import answer_link
+from meetings.decisions import actions as decisions
+from meetings.links import reply_link
+from meetings.minutes import actions as minutes
+from meetings.polls import actions as polls
+from meetings.polls.grid import Grid
+from meetings.schools import rows_of
+from tests import factories
+from tests.closing import follows
+from tests.pages import words
+
+DURING_THE_MEETING = "2027-01-14T14:00Z"
+
+
+@pytest.fixture
+def convert(cast):
+    """Confirm that the schools become one academy on 1 January, and return it."""
+
+    def confirm(*schools, moves_people=True):
+        academy = factories.school("Moss Bank Academy", opened_on=date(2027, 1, 1))
+        for school in schools:
+            School.objects.filter(pk=school.pk).update(status=School.Status.CLOSED, closes_on=date(2026, 12, 31))
+            link = follows(academy, School.objects.get(pk=school.pk))
+            people = list(successions.plan(link, by=cast.officer).people) if moves_people else []
+            successions.confirm(link, people=people, by=cast.officer)
+        academy.posts.update(accepted_at=datetime(2026, 12, 1, tzinfo=UTC))
+        return academy
+
+    return confirm
+
+
+@pytest.fixture
+def poll(cast, draft):
+    """Moss Bank can't come on the first date and Ferndale on the second. Replies close on 8 January."""
+    times = [(datetime(2027, 1, day, 9, tzinfo=UTC), datetime(2027, 1, day, 11, tzinfo=UTC)) for day in (20, 21)]
+    head_of_ferndale = cast.third
+    poll = polls.ask(draft(), times=times, answer_by=date(2027, 1, 8), by=cast.organiser)
+    for day, moss_bank, ferndale in zip(poll.dates.offered(), ["no", "yes"], ["yes", "no"], strict=True):
+        polls.answer(day, cast.moss_bank, choice=moss_bank, by=cast.member)
+        polls.answer(day, cast.ferndale, choice=ferndale, by=head_of_ferndale)
+    return poll
+
+
+def answers_of(school, poll):
+    return [column.answers[school] for column in Grid(poll).columns]
+
+
+def test_a_date_that_the_old_school_ruled_out_still_needs_a_reason(cast, poll, convert, now):
+    academy = convert(cast.moss_bank)
+    now.move_to("2027-01-11T09:00Z")
+
+    assert answers_of(academy, poll) == ["no", "yes"]
+    with pytest.raises(ValidationError, match="as Moss Bank Academy can’t come"):
+        polls.choose(poll.dates.offered().first(), by=cast.organiser)
+
+
+def test_a_merged_school_cannot_come_when_either_could_not(cast, poll, convert, now):
+    academy = convert(cast.moss_bank, cast.ferndale)
+    now.move_to("2027-01-11T09:00Z")
+
+    assert answers_of(academy, poll) == ["no", "no"]
+
+
+def test_while_there_is_time_the_academy_is_asked_and_the_old_link_leads_there(cast, poll, convert, now, client):
+    link = reply_link(poll, cast.moss_bank, cast.member)
+    academy = convert(cast.moss_bank)
+    now.move_to("2027-01-04T09:00Z")
+
+    assert answers_of(academy, poll) == ["wait", "wait"]
+    assert "Which dates suit Moss Bank Academy?" in words(client.get(link))
+
+
+@pytest.mark.parametrize(("moves", "status"), [(True, 200), (False, 410)])
+def test_the_links_of_old_emails_work_only_for_whoever_moved(cast, draft, poll, convert, now, client, moves, status):
+    meeting = schedule(draft(), by=cast.organiser)
+    links = [answer_link(meeting, cast.moss_bank, cast.member), reply_link(poll, cast.moss_bank, cast.member)]
+    convert(cast.moss_bank, moves_people=moves)
+    now.move_to("2027-01-04T09:00Z")
+
+    assert [client.get(link).status_code for link in links] == [status, status]
+
+
+def test_a_school_that_sent_apologies_is_listed_once_after_a_backdated_conversion(cast, draft, convert, now):
+    meeting = schedule(draft(), by=cast.organiser)
+    answers.answer(meeting, cast.moss_bank, choice="cant_come", by=cast.member)
+    now.move_to(DURING_THE_MEETING)
+    decisions.record(meeting, text="Share a therapist", by=cast.organiser)
+    now.move_to("2027-01-18T09:00Z")
+    convert(cast.moss_bank)
+
+    minutes.send(meeting, by=cast.organiser)
+
+    assert {row.school: row.came[0] for row in rows_of(meeting)} == {
+        cast.brook_lane: "present",
+        cast.moss_bank: "apologies",
+    }
+
+
+@pytest.mark.parametrize("coming", ["moss_bank", "ferndale"])
+def test_the_minutes_begin_with_what_the_old_schools_answered(cast, draft, convert, now, coming):
+    heads = {cast.moss_bank: cast.member, cast.ferndale: cast.third}
+    meeting = schedule(draft(), by=cast.organiser)
+    for school, head in heads.items():
+        answers.answer(meeting, school, choice="coming" if school == getattr(cast, coming) else "cant_come", by=head)
+    now.move_to("2027-01-18T09:00Z")
+    academy = convert(*heads)
+
+    minutes.send(meeting, by=cast.organiser)
+
+    assert dict(meeting.attendances.values_list("school", "state")) == {
+        cast.brook_lane.pk: "present",
+        academy.pk: "present",
+    }
