@@ -220,13 +220,13 @@ class Overview:
             return ""
         if self.invoice.is_payout:
             return f"{self.invoice.into_fund} pays {self.invoice.total} to {schools}."
+        corrected = f", since corrected to {pounds(self.net_now)}" if self.net_now != self.invoice.net_pence else ""
         if self.invoice.is_fee:
-            return f"{self.invoice.into_fund} gets {pounds(self.invoice.gross_pence)} from {schools}."
+            return f"{self.invoice.into_fund} gets {pounds(self.invoice.gross_pence)} from {schools}{corrected}."
         payers = listed(str(line.school) for line in self.paid)
         if self.invoice.items:
             borrowers = listed(str(share.school) for share in self.shares)
             return f"{borrowers} pays {payers} for what it used. Both agreed it before."
-        corrected = f", since corrected to {pounds(self.net_now)}" if self.net_now != self.invoice.net_pence else ""
         return f"{payers} paid {pounds(self.invoice.net_pence)} for {schools}{corrected}."
 
     @cached_property

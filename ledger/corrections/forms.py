@@ -17,7 +17,7 @@ class ReasonForm(forms.Form):
 
     reason = ReasonField(
         label="Why are you correcting it?",
-        help_text="For example, Park Road joined the course late. Every school whose share changes will see this",
+        help_text="For example, Park Road joined late. Every school whose share changes will see this",
         missing="Enter a reason for the correction",
     )
 
@@ -40,6 +40,8 @@ class CorrectionForm(SharesForm, ReasonForm):
         self.sign = -1 if invoice.net_pence < 0 else 1
         self.initial |= dict(zip(("net", "vat"), map(abs, totals_now(invoice)), strict=True))
         self.initial["seen"] = last_correction(invoice)
+        if invoice.is_fee:
+            self.fields["vat"].disabled, self.initial["vat"] = True, 0
         schools = members_and([*self.before, *source_of(invoice).schools], invoice.group)
         if self.chosen_split == Split.PUPILS:
             fill_in_pupils(schools)

@@ -17,6 +17,7 @@ from ledger.vat import cost_of
 def correct(request, invoice):
     """Say what it costs and who shares it now, then check each difference to the penny."""
     refusal = actions.why_not_corrected(invoice)
+    credit_note = "" if invoice.is_fee else " a supplier’s credit note,"
     return form_page(
         request,
         ReasonForm(request.POST or None) if refusal else CorrectionForm(request.POST or None, invoice=invoice),
@@ -29,7 +30,7 @@ def correct(request, invoice):
             by=request.user,
         ),
         title=f"Correct {invoice}",
-        lead="" if refusal else "For a wrong amount, a supplier’s credit note, or a school that joined late or left.",
+        lead="" if refusal else f"For a wrong amount,{credit_note} or a school that joined late or left.",
         refusal=refusal,
         check=lambda form: _differences_to_check(form, request.user),
         done="The correction is saved.",

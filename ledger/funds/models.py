@@ -92,7 +92,7 @@ class Fund(models.Model):
 class FundLineQuerySet(models.QuerySet):
     def for_listing(self):
         """The latest first."""
-        return self.select_related("invoice", "entered_by").order_by("-entered_on", "-pk")
+        return self.select_related("invoice__credit_note", "entered_by").order_by("-entered_on", "-pk")
 
 
 class FundLine(models.Model):

@@ -67,10 +67,17 @@ class Tab:
 
     @property
     def says(self):
-        """ "owed by 5 schools", or "owed to 1 fund"."""
-        nouns = {{None: "fund", School.Kind.SCHOOL: "school"}.get(each["kind"], "member") for each in self.sums}
-        parties = count(len(self.sums), nouns.pop() if len(nouns) == 1 else "member")
-        return f"owed {'to' if self.name == 'owe' else 'by'} {parties}"
+        """ "owed by 5 schools", or "owed to 2 members and 1 fund"."""
+        kinds = [each["kind"] for each in self.sums if each["kind"]]
+        funds = len(self.sums) - len(kinds)
+        parties = (
+            [count(len(kinds), "school" if set(kinds) == {School.Kind.SCHOOL} else "member")]
+            if kinds or not funds
+            else []
+        )
+        if funds:
+            parties.append(count(funds, "fund"))
+        return f"owed {'to' if self.name == 'owe' else 'by'} {listed(parties)}"
 
 
 @as_strict_as(Permission.RECHARGE_RECORD)

@@ -1,7 +1,7 @@
 """Pages of notices: for their readers, and for the officers who post them."""
 
-from django.http import Http404
-from django.shortcuts import redirect, render
+from django.contrib import messages
+from django.shortcuts import get_object_or_404, redirect, render
 
 from clusters import members
 from clusters.models import LocalAuthority
@@ -10,7 +10,7 @@ from clusters.permissions.table import Permission
 from common import dates
 from common.guards import signed_in
 from common.pages import form_page
-from common.pagination import newest_first
+from common.pagination import id_in, newest_first
 from outbox import actions as outbox
 from partnerships.notices import actions
 from partnerships.notices.forms import NoticeForm
@@ -29,13 +29,14 @@ def notice(request, notice):
     """One notice; a withdrawn one only for officers."""
     may_withdraw = request.user.has_perm(Permission.NOTICE_POST, notice)
     if notice.withdrawn_at and not may_withdraw:
-        raise Http404
+        messages.info(request, f"{notice.authority} has withdrawn that notice.")
+        return redirect("partnerships:notices")
     return render(request, "partnerships/notices/detail.html", {"notice": notice, "may_withdraw": may_withdraw})
 
 
 @requires(Permission.NOTICE_POST, on=LocalAuthority)
 def post_notice(request, authority):
-    """Post a notice to groups, after a page that says who is told."""
+    """Post a notice to groups, after a page that says who is told. The form starts from the earlier notice ?again=."""
 
     def check(form):
         groups, notice = form.cleaned_data["groups"], form.instance
@@ -50,7 +51,8 @@ def post_notice(request, authority):
             "button": "Post it",
         }
 
-    form = NoticeForm(request.POST or None, instance=Notice(authority=authority, posted_by=request.user))
+    new = Notice(authority=authority, posted_by=request.user)
+    form = NoticeForm(request.POST or None, instance=new, initial=_as_before(request, authority))
     return form_page(
         request,
         form,
@@ -65,16 +67,19 @@ def post_notice(request, authority):
     )
 
 
+def _as_before(request, authority):
+    if "again" not in request.GET:
+        return None
+    earlier = get_object_or_404(authority.notices, pk=id_in(request.GET["again"]))
+    return {"title": earlier.title, "text": earlier.text, "groups": list(earlier.groups.all())}
+
+
 @requires(Permission.NOTICE_POST, on=Notice)
 def withdraw_notice(request, notice):
-    def withdraw(_):
-        actions.withdraw(notice, by=request.user)
-        return redirect("partnerships:notices")
-
     return form_page(
         request,
         None,
-        withdraw,
+        lambda _: actions.withdraw(notice, by=request.user),
         title=f"Withdraw “{notice}”?",
         happens=[
             "Only governance officers can still read it",

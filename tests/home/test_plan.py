@@ -153,6 +153,7 @@ def test_next_year_is_planned_without_changing_this_one(cast, sign_in, page):
 
     assert f"Our plan for {years.label(next_year)}" in text(plan)
     assert "1 of 2 schools have it in their own plan" in text(plan)
+    assert "Plan an event" in text(plan)
     assert Priority.objects.get().year == next_year
     assert "Oracy" not in text(client.get(page))
 

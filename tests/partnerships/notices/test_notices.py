@@ -107,11 +107,29 @@ def test_a_withdrawn_notice_is_for_officers_alone(cast, sign_in, officer, post, 
 
     send(officer, f"{notice.get_absolute_url()}withdraw/")
 
-    assert [sign_in(each).get(notice.get_absolute_url()).status_code for each in (cast.officer, cast.member)] == [
-        200,
-        404,
-    ]
+    assert "Apply by" in text(officer.get(notice.get_absolute_url()))
+    for_member = text(sign_in(cast.member).get(notice.get_absolute_url(), follow=True))
+    assert "Ashworth has withdrawn that notice." in for_member
+    assert "playgrounds" not in for_member
+    assert sign_in(cast.outsider).get(notice.get_absolute_url()).status_code == 404
     assert told() == {}
+
+
+def test_a_withdrawn_notice_is_posted_again_without_typing_it(cast, officer, post):
+    notice = post("Grnats", [cast.cluster])
+    again = f"{POST}?again={notice.pk}"
+
+    assert f'href="{again}"' in text(send(officer, f"{notice.get_absolute_url()}withdraw/"))
+    confirm(officer, press(officer, officer.get(again), title="Grants"))
+
+    new = Notice.objects.current().get()
+    assert (new.title, new.text, list(new.groups.all())) == ("Grants", notice.text, [cast.cluster])
+
+
+def test_an_officer_cannot_start_from_another_councils_notice(cast, officer):
+    theirs = Notice.objects.create(authority=cast.elsewhere, title="Secret", text="Apply", posted_by=cast.outsider)
+
+    assert [officer.get(POST, {"again": pk}).status_code for pk in (theirs.pk, "x")] == [404, 404]
 
 
 @pytest.mark.parametrize("rows", [1, 5])

@@ -1,0 +1,74 @@
+"""A fee that is changed, corrected or cancelled."""
+
+import pytest
+from django.utils import timezone
+
+from ledger import actions as ledger
+from ledger.models import Agreement
+from ledger.payments import actions as payments
+from ledger.shares.table import key_of
+from tests.pages import pages_in, press, text, words
+
+at = pages_in("ledger")
+
+
+@pytest.fixture
+def issue(cast):
+    def issued(invoice):
+        for share in invoice.shares.needing_agreement().unanswered():
+            Agreement.objects.create(share=share, agreed_at=timezone.now(), given_by=cast.member)
+        return ledger.issue(invoice, by=cast.lead)
+
+    return issued
+
+
+@pytest.fixture
+def correct(cast, lead, issue):
+    """Lower Brook Lane's part of an issued fee by £100, and return the issued correction."""
+
+    def corrected(fee, **more):
+        typed = {"reason": "Fewer pupils", "net": "355", f"figure_{key_of(cast.brook_lane)}": "100", **more}
+        press(lead, press(lead, lead.get(at("correct", fee)), **typed))
+        return issue(fee.corrections.get())
+
+    return corrected
+
+
+def test_a_change_adds_no_vat_to_a_fee(collect, lead):
+    fee = collect().invoice
+    form = lead.get(at("change", fee))
+
+    press(lead, form, step="save", title="Subscription", vat="91")
+
+    fee.refresh_from_db()
+    assert (fee.title, fee.vat_pence) == ("Subscription", 0)
+    assert 'name="vat"' not in text(form)
+
+
+def test_a_correction_adds_no_vat_to_a_fee(collect, lead, issue, correct):
+    fee = issue(collect().invoice)
+    assert 'name="vat"' not in text(lead.get(at("correct", fee)))
+
+    correct(fee, vat="91")
+
+    assert fee.into_fund.balance() == 35_500
+    assert "gets £455.00 from 2 schools, since corrected to £355.00." in words(lead.get(fee.get_absolute_url()))
+
+
+def test_the_fund_says_which_line_corrects_or_cancels_a_fee(cast, collect, lead, issue, correct):
+    fee = issue(collect().invoice)
+    ledger.cancel(correct(fee), reason="A mistake", by=cast.lead)
+
+    said = words(lead.get(at("fund", fee.into_fund)))
+
+    assert "Cancellation, 23 November 2026" in said
+    assert "Correction, 23 November 2026. Since cancelled" in said
+
+
+def test_a_fund_that_owes_a_refund_is_not_counted_as_a_member(cast, collect, lead, issue, correct):
+    fee = issue(collect().invoice)
+    payment = payments.record(fee.recharges.get(debtor_school=cast.brook_lane), reference="J1", by=cast.organiser)
+    payments.confirm(payment, by=cast.lead)
+    correct(fee)
+
+    assert "owed by 1 school and 1 fund £355.00" in words(lead.get(at("group_owed", cast.partnership)))
