@@ -8,6 +8,8 @@ from common.money import pounds
 from funding.models import Budget
 from outbox import actions as outbox
 
+PLAN_NEXT = "Next, plan when a panel meets"
+
 
 def who_runs(budget):
     """The chair and the organisers of its group."""
@@ -34,8 +36,7 @@ def nobody_decides(budget, *, about, is_urgent=False):
 
 def set_up(budget, *, by):
     """Whoever runs it, and whoever holds the money."""
-    line = f"The group can award {budget.amount}. Next, plan when a panel meets"
-    outbox.tell(line, to=who_runs(budget), about=budget, by=by)
+    outbox.tell(f"The group can award {budget.amount}. {PLAN_NEXT}", to=who_runs(budget), about=budget, by=by)
     _tell_holder(budget, by=by)
 
 
@@ -55,7 +56,7 @@ def rules_changed(budget, before, rules, *, by):
 
 def to_be_sent(budget, pence, *, by):
     """Whoever holds the money, and whoever records that it has gone."""
-    line = f"{pounds(pence)} of awards is to be sent to the schools, and then recorded as paid"
+    line = f"{pounds(pence)} of awards is to be sent to the schools, and then recorded as paid, unless that’s been done"
     if budget.holder and budget.holder.is_closed:
         line += f". {budget.holder}, which held the money, has closed: change the budget to say who holds it now"
     to = [*_who_holds(budget), *people_with(MONEY_MANAGERS, on=budget.group)]

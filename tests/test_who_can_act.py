@@ -49,7 +49,8 @@ def test_awards_that_an_officer_pays_wait_for_whoever_records_them(cast, money, 
 
     invoice = awards.pay(money.budget, by=cast.officer)
 
-    assert "£1,000.00 of awards is to be sent to the schools, and then recorded as paid" in told()[cast.organiser.email]
+    line = "£1,000.00 of awards is to be sent to the schools, and then recorded as paid, unless that’s been done"
+    assert line in told()[cast.organiser.email]
     assert "Record £1,000.00 once it has gone to the schools" in to_do(cast.organiser)
     payments.record(invoice.recharges.get(), reference="J1", by=cast.organiser)
     assert not any(text.startswith("Record") for text in to_do(cast.organiser))

@@ -33,4 +33,5 @@ def ended(grant, people, *, by):
     """They hear that they can't any more. Some of a group's people still can in their own right."""
     people = [person for person in people if person.has_joined]
     who = f"Your group {grant.to_group}" if grant.to_group else "You"
-    outbox.tell(f"{who} can no longer read {grant.subject}: {by} ended it", to=people, about=grant.group, by=by)
+    line = f"{who} can no longer read {grant.subject}: {by} ended it"
+    outbox.tell(line, to=people, about=grant.group, must_act=not grant.to_group, by=by)

@@ -113,6 +113,14 @@ def post_of(invitation):
     return next((each for each in Post.objects.offered_to(invitation.user) if label_of(each) == invitation.about), None)
 
 
+def accept_until(invitation):
+    """The last moment to accept `invitation`, in words. A grant may end before the link expires."""
+    grant = Grant.objects.labelled(invitation.about).first()
+    if grant and grant.ends_on and dates.midnight(grant.ends_on) < invitation.expires_at:
+        return dates.day(grant.last_day)
+    return dates.moment(invitation.expires_at)
+
+
 def why_too_late(invitation):
     """Says so if the post or grant that `invitation` is for has ended before its link expires; else empty."""
     if (grant := Grant.objects.labelled(invitation.about).first()) and grant.is_over:
@@ -162,6 +170,8 @@ def accept(post, *, by):
         emails.manager_joined(post, by=by)
     if post.job in ACCOUNTABLE:
         emails.leader_joined(post, members.leaders_of(post.school), by=by)
+    if post.job in {Job.CHAIR_OF_GOVERNORS, Job.GOVERNORS_CLERK}:
+        emails.shares_role(post)
     return post
 
 

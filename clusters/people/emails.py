@@ -136,13 +136,15 @@ def lapses(office, school):
 
 
 def ended_with_job(office, *, because, by):
-    """Those who look after the group hear that `office` is over or won't begin, unless the group is closed."""
+    """Those who look after the group hear that `office` ends or won't begin, unless the group is closed."""
     if office.group.is_closed:
         return
     verb = "won’t be" if office.starts_on == office.ends_on else "is no longer"
     line = f"{office.user} {verb} {office.job_in_text}, because {because}"
-    if office.job == Job.ORGANISER and not members.organisers(office.group):
-        line += ". The group has no organiser: please invite one"
+    if not office.is_over:
+        line = f"{office.user}’s last day as {office.job_in_text} is {dates.day(office.last_day)}, because {because}"
+    if office.job == Job.ORGANISER and not Post.objects.on(office.ends_on).accepted().beside(office).exists():
+        line += f". The group {'has' if office.is_over else 'will have'} no organiser: please invite one"
     _tell_who_looks_after(line, office, by=by)
 
 
@@ -174,7 +176,7 @@ def term_ends(post):
         "clusters/people/emails/term",
         to=people,
         about=post,
-        each=lambda person: {"is_own": person == post.user, "records_it": _may_set_term(person, post)},
+        each=lambda person: {"is_own": person == post.user, "records_it": post.can_be_ended_by(person)},
         post=post,
     )
     line = f"{post.user}’s term as {post.job_in_text} ends on {dates.day(post.last_day)}"
@@ -182,8 +184,12 @@ def term_ends(post):
     outbox.tell(line, to=members.officers_of(post.school.authority), about=post.school)
 
 
-def _may_set_term(person, post):
-    return person.has_perm(Permission.POST_CHANGE, post) and post.may_be_changed_by(person)
+def shares_role(post):
+    """The officers hear that someone else has the job of `post` too, if whoever offered it can't remove them."""
+    for other in Post.objects.not_ended().accepted().beside(post).exclude(ends_on__lte=post.starts_on):
+        if post.offered_by and not other.can_be_ended_by(post.offered_by):
+            line = f"{post.user} {post.news}, but {other.user} has this role too. Remove them if they have handed over"
+            outbox.tell(line, to=members.officers_of(post.school.authority), about=post.school, must_act=True)
 
 
 def term_set(post, *, by):

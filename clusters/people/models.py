@@ -448,6 +448,10 @@ class Post(Dated, models.Model):
         """Whether its holder has left already, or will have on `day`."""
         return bool(self.ends_on) and (self.ends_on <= day or bool(self.is_over and self.notice_at))
 
+    def can_be_ended_by(self, user):
+        """Whether `user` may end it, or set its term."""
+        return user.has_perm(Permission.POST_CHANGE, self) and self.may_be_changed_by(user)
+
     def may_be_changed_by(self, user):
         """Whether `user`, who has POST_CHANGE, may change or end this very post. Leaders, those who oversee them, and
         organisers are changed by those who invite leaders, by themselves, and before they accept by who invited them.

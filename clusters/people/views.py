@@ -98,24 +98,28 @@ def _invite(request, place, jobs, *, then="", **page):
         ),
         invite,
         lead="You’ll see who gets an email before anything is sent.",
-        check=lambda form: _check(place, form.cleaned_data),
+        check=lambda form: _check(place, form.cleaned_data, request.user),
         refusal=f"{place} is closed, so nobody can be given a role there." if place.is_closed else "",
         done="The invitation is on its way.",
         **{"title": f"Invite someone to {place}", "back": place, **page},
     )
 
 
-def _who_shares(post, day):
+def _who_shares(post, day, reader):
     """A sentence on who else has the job of `post` after `day`, if usually one person has it."""
     others = Post.objects.not_ended().beside(post) if post.job in SOLE else []
-    names = " and ".join(other.holder for other in others if not other.ends_on or other.ends_on > day)
-    return f"{names} will have this role too, until you remove them." if names else ""
+    others = [other for other in others if not other.ends_on or other.ends_on > day]
+    who_removes = (
+        "you remove" if all(other.can_be_ended_by(reader) for other in others) else "a governance officer removes"
+    )
+    names = " and ".join(other.holder for other in others)
+    return f"{names} will have this role too, until {who_removes} them." if names else ""
 
 
-def _check(place, invitation):
+def _check(place, invitation, user):
     """What the page says before an invitation is sent."""
     job, name, category = invitation["job"], invitation["name"], invitation.get("category")
-    shared = _who_shares(Post.at(place, job=job), invitation["starts_on"])
+    shared = _who_shares(Post.at(place, job=job), invitation["starts_on"], user)
     return {
         "title": "Check the invitation",
         "lead": f"{_whose_address(place, invitation)} {shared}".strip(),
@@ -167,7 +171,7 @@ def invite_representatives(request, membership):
         check=lambda form: {
             "title": "Check the invitations",
             "lead": " ".join(filter(None, (_whose_address(school, each) for each in form.invitations))),
-            "rows": [_representative_row(school, each) for each in form.invitations],
+            "rows": [_representative_row(school, each, request.user) for each in form.invitations],
             "happens": [
                 "Each of them gets an email. Nothing changes until they accept",
                 f"From then on they see the meetings of {group} and are invited to new ones",
@@ -179,8 +183,8 @@ def invite_representatives(request, membership):
     )
 
 
-def _representative_row(school, invitation):
-    shared = _who_shares(Post.at(school, job=invitation["job"]), invitation["starts_on"])
+def _representative_row(school, invitation, user):
+    shared = _who_shares(Post.at(school, job=invitation["job"]), invitation["starts_on"], user)
     return job_name(invitation["job"]), f"{invitation['name']}\n{invitation['email']}\n{shared}".strip()
 
 
@@ -188,12 +192,13 @@ def _representative_row(school, invitation):
 def invite_again(request, post):
     """Invite someone again who has not accepted."""
     _refuse_unless_may_change(request, post)
+    shared = _who_shares(post, post.starts_on, request.user)
     return form_page(
         request,
         None,
         lambda _: actions.resend(post, by=request.user),
         title=f"Invite {post.holder} again",
-        lead=f"They were last invited on {dates.moment(post.offered_at)}. {_who_shares(post, post.starts_on)}".strip(),
+        lead=f"They were last invited on {dates.moment(post.offered_at)}. {shared}".strip(),
         happens=[
             f"A new email goes to {post.user.email}, and the link in the earlier one stops working",
             "If the address is wrong, withdraw the invitation and invite them at the right one",
@@ -335,7 +340,7 @@ def join(request):
         about="accounts/_join_with_organisation.html" if settings.ORGANISATIONS else "",
         happens=[
             f"You’ll sign in with the email address {opened.email}",
-            f"You can accept until {dates.moment(opened.expires_at)}",
+            f"You can accept until {actions.accept_until(opened)}",
             "If this isn’t for you, close this page. Nobody else can join with your address",
         ],
         shows=(

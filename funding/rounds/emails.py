@@ -8,13 +8,14 @@ from clusters.permissions.people import people_with
 from clusters.permissions.table import WHO_MAY, Permission
 from common import dates
 from common.wording import listed
-from funding.emails import nobody_decides, people_of, who_asks, who_runs
+from funding.emails import PLAN_NEXT, nobody_decides, people_of, who_asks, who_runs
 from funding.panel.seats import why_no_part
 from outbox import actions as outbox
 
 
 def planned(budget, days, *, by):
     """All the group's people: on which `days` a panel meets."""
+    outbox.take_back_ending(PLAN_NEXT, about=budget)
     outbox.tell(f"A panel meets on {days}", to=members.who_is_told(budget.group), about=budget, by=by)
 
 

@@ -14,7 +14,7 @@ from clusters import leaving
 from clusters.models import Group, Post
 from clusters.people import actions as people
 from clusters.permissions.guard import requires
-from clusters.permissions.roles import roles_of
+from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
 from clusters.permissions.table import GOVERNORS, Job, Permission
 from common import dates
 from common.pages import form_page
@@ -106,7 +106,7 @@ def _leave(request, post):
         post=post,
         passes_on=passes_on,
         summary=f"{count(len(passes_on), 'thing')} that will pass to the next person",
-        may_see_handover=request.user.has_perm(Permission.SCHOOL_TAKE_OVER, post.school),
+        may_see_handover=post.job in BUDGET_HOLDERS and request.user.has_perm(Permission.SCHOOL_TAKE_OVER, post.school),
         **_ending(post, by=request.user),
     )
 
@@ -128,7 +128,8 @@ def _ending(post, *, by):
     first = _who_follows(post) if post.job == Job.HEAD else []
     if post.ends_on and not post.school_id and post.last_day > timezone.localdate():
         first.append(f"The role ends today, instead of on {dates.day(post.last_day)}")
-    last = ["Replies, recharges, bookings and places on courses pass to the school’s leaders"] if post.school_id else []
+    is_staff = post.school_id and not post.has_term
+    last = ["Replies, recharges, bookings and places on courses pass to the school’s leaders"] if is_staff else []
     if post.school_id and post.user != by:
         last.append("If they leave open actions that aren’t listed here, we ask the group’s organisers to pass them on")
     last += [f"The next term, from {dates.day(each.starts_on)}, won’t begin" for each in leaving.next_terms(post)]

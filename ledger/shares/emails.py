@@ -38,15 +38,19 @@ def queried(share, *, by):
     if not to and not invoice.group.is_closed:
         nobody_issues(invoice)
     elif invoice.has_time_to_answer:
-        line = f"{share.school} asked about its share: {share.answer.reason}"
-        outbox.tell(line, to=to, about=invoice, must_act=True, by=by)
+        outbox.tell(_question(share), to=to, about=invoice, must_act=True, by=by)
     else:
         context = {"share": share, "invoice": invoice, "facts": invoice.facts()}
         outbox.send("ledger/shares/emails/queried", to=to, about=invoice, by=by, **context)
 
 
+def _question(share):
+    return f"{share.school} asked about its share: {share.answer.reason}"
+
+
 def answered(share, *, by):
     """The school reads the answer to its question, and is asked again to agree."""
+    outbox.take_back(_question(share), about=share.invoice)
     context = {"share": share, "invoice": share.invoice, "answer": share.answer}
     to = members.budget_holders([share.school])
     outbox.send("ledger/shares/emails/answered", to=to, about=share.invoice, by=by, **context)

@@ -12,7 +12,7 @@ from ledger import actions
 from ledger.corrections.actions import correct
 from ledger.models import SharedInvoice
 from ledger.payments.actions import record
-from ledger.shares.actions import agree, query
+from ledger.shares.actions import agree, query, reply
 from outbox.actions import choose_summary
 from outbox.models import Email
 from tests import factories
@@ -117,6 +117,14 @@ def test_a_decision_of_the_group_does_not_make_the_first_agreement_the_last(seve
     agree(invoice.shares.get(school=seven.schools[1]), by=seven.heads[1])
 
     assert news_to(seven.organiser) == ["IOSH Managing Safely: School 102 agreed its share"]
+
+
+def test_a_question_that_is_answered_leaves_the_summary(seven, news_to):
+    share = query(seven.asked().shares.get(school=seven.schools[1]), reason="Is this ours?", by=seven.heads[1])
+
+    reply(share, text="Yes", by=seven.organiser)
+
+    assert news_to(seven.organiser) == []
 
 
 def test_questions_wait_for_the_summary_while_there_is_time_to_answer(seven, emails_to, news_to):

@@ -146,6 +146,15 @@ def test_a_summary_leaves_the_news_of_others_for_them(reader, cast):
     assert News.objects.get().line == "Theirs"
 
 
+def test_a_summary_begins_with_what_must_be_acted_on(reader, cast):
+    outbox.tell("A school joined", to=[reader], about=cast.cluster)
+    outbox.tell("Please check its address", to=[reader], about=cast.moss_bank, must_act=True)
+
+    outbox.summarise(reader, until=timezone.now() + timedelta(minutes=1))
+
+    assert Email.objects.get().subject == f"Today: {cast.moss_bank} and 1 more"
+
+
 def test_news_about_something_else_is_neither_renamed_nor_taken_back(reader, cast):
     for about in (cast.cluster, cast.governors):
         outbox.tell("A school joined", to=[reader], about=about)

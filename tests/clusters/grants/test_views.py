@@ -1,5 +1,6 @@
 """A group lets others read what it keeps to itself, and stops it; nobody learns who has joined the portal by it."""
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -14,9 +15,10 @@ from clusters.grants import actions
 from clusters.models import Grant, HistoryLine
 from clusters.people import actions as people
 from clusters.permissions.table import Permission
-from outbox.models import Email
+from outbox.models import Email, News
+from outbox.rendering import text_of
 from tests import factories
-from tests.pages import queries, send, text
+from tests.pages import queries, send, text, words
 from tests.together import at_once
 
 
@@ -243,3 +245,18 @@ def test_nobody_makes_an_account_for_access_that_has_ended(cast, give):
 
     with pytest.raises(ValidationError, match="until Saturday 21 November 2026"):
         people.join(invitation, name="A reader", password="a long enough pass phrase")
+
+
+@pytest.mark.parametrize(("days", "until"), [(3, "Wednesday 25 November 2026"), (60, "Monday 7 December 2026, ")])
+def test_a_reader_is_told_to_join_before_their_access_ends(cast, client, days, until):
+    grant = Grant(group=cast.cluster, what="accounts", ends_on=timezone.localdate() + timedelta(days=days))
+    actions.give(grant, email="auditor@firm.example", name="An auditor", by=cast.organiser)
+    link = re.search(r"/account/invitation/[^/]+/", text_of(Email.objects.get().body))[0]
+
+    assert f"You can accept until {until}" in words(client.get(link, follow=True))
+
+
+def test_a_person_whose_access_is_stopped_hears_of_it_without_a_summary(cast, give):
+    actions.end(give(email=cast.outsider.email, name="A visitor"), by=cast.organiser)
+
+    assert News.objects.get(reader=cast.outsider).must_act

@@ -80,6 +80,21 @@ def test_the_page_does_not_tell_whose_an_address_is(cast, sign_in, at_school):
     assert cast.outsider.name not in text(checked)
 
 
+@pytest.mark.parametrize("by_officer", [False, True])
+def test_an_officer_is_asked_to_remove_a_chair_of_governors_who_hands_over(
+    cast, sign_in, at_school, news_to, by_officer
+):
+    chair = factories.post(factories.person(), cast.moss_bank, Job.CHAIR_OF_GOVERNORS).user
+    client = sign_in(factories.post(factories.person(), cast.ashworth, Job.OFFICER).user if by_officer else chair)
+
+    checked = send(client, at_school, **filled(job=Job.CHAIR_OF_GOVERNORS, email=cast.governor.email))
+    confirm(client, checked)
+    actions.accept(Post.objects.offered().get(job=Job.CHAIR_OF_GOVERNORS), by=cast.governor)
+
+    assert f"until {'you remove' if by_officer else 'a governance officer removes'} them" in text(checked)
+    assert any(f"but {chair} has this role too" in line for line in news_to(cast.officer)) is not by_officer
+
+
 def test_who_has_the_role_already_is_pointed_out(cast, sign_in, at_school):
     checked = send(sign_in(cast.officer), at_school, **filled(job=Job.HEAD))
 

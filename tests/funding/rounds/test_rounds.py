@@ -8,6 +8,7 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from clusters.actions import close
+from funding.emails import set_up
 from funding.models import Budget, Round
 from funding.rounds import actions
 from funding.rounds.dates import suggested
@@ -37,6 +38,18 @@ def test_a_panel_meets_in_each_term_or_half_term_and_never_in_holidays(cast):
     assert [each.panel_on.month for each in once] == [9, 1, 4]
     assert [each.panel_on.month for each in twice] == [9, 11, 1, 3, 4, 6]
     assert all(each.closes_on < each.panel_on for each in twice)
+
+
+def test_a_summary_no_longer_asks_for_a_panel_that_has_been_planned(money, cast, news_to):
+    chair = cast.of_cluster.chair
+    set_up(money.budget, by=cast.organiser)
+    assert "Next, plan when a panel meets" in news_to(chair)[0]
+
+    actions.plan(
+        [Round(budget=money.budget, closes_on=date(2027, 5, 4), panel_on=date(2027, 5, 11))], by=cast.organiser
+    )
+
+    assert news_to(chair) == ["SEND money: A panel meets on Tuesday 11 May"]
 
 
 def test_the_chair_plans_the_year_at_once(money, cast, sign_in):

@@ -295,3 +295,45 @@ def test_whoever_removes_an_officer_reads_which_roles_in_groups_end(cast, sign_i
     page = sign_in(colleague).get(reverse("end_post", args=[cast.officer.posts.get(authority=cast.ashworth).pk]))
 
     assert "The role as organiser of North cluster ends too" in text(page)
+
+
+@pytest.mark.parametrize(
+    ("days", "news"),
+    [
+        (0, "is no longer organiser, because they have left {}. The group has no organiser"),
+        (8, "last day as organiser is Monday 30 November 2026, because they are leaving {}. The group will have no"),
+    ],
+)
+def test_officers_hear_when_a_groups_only_organiser_leaves_their_school(cast, news_to, days, news):
+    post, ends_on = cast.organiser.posts.get(school=cast.brook_lane), timezone.localdate() + timedelta(days=days)
+
+    leave(post, ends_on=ends_on, successors={}, owners={}, by=cast.organiser)
+
+    (line,) = [each for each in news_to(cast.officer) if each.startswith("North cluster")]
+    assert news.format(cast.brook_lane) in line
+
+
+def test_organisers_hear_once_that_a_chair_leaves(cast, chairing, news_to):
+    post, ends_on = cast.member.posts.get(school=cast.moss_bank), timezone.localdate() + timedelta(days=8)
+
+    for _ in range(2):
+        leave(post, ends_on=ends_on, successors={}, owners={}, by=cast.member)
+
+    assert len([each for each in news_to(cast.organiser) if "last day as chair" in each]) == 1
+
+
+def test_officers_do_not_hear_of_a_role_that_is_handed_over(cast, chairing, news_to):
+    post, ends_on = cast.member.posts.get(school=cast.moss_bank), timezone.localdate() + timedelta(days=8)
+
+    leave(post, ends_on=ends_on, successors={chairing: cast.organiser}, owners={}, by=cast.member)
+
+    assert not [each for each in news_to(cast.officer) if "last day as chair" in each]
+
+
+def test_the_page_for_a_governor_says_nothing_of_a_head_teachers_handover(cast, sign_in):
+    clerk = factories.post(factories.person(), cast.moss_bank, Job.GOVERNORS_CLERK)
+
+    shown = text(sign_in(cast.member).get(reverse("end_post", args=[clerk.pk])))
+
+    assert "What happens" in shown
+    assert "what the next person finds" not in shown
