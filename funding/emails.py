@@ -36,7 +36,8 @@ def nobody_decides(budget, *, about, is_urgent=False):
 
 def set_up(budget, *, by):
     """Whoever runs it, and whoever holds the money."""
-    outbox.tell(f"The group can award {budget.amount}. {PLAN_NEXT}", to=who_runs(budget), about=budget, by=by)
+    for line in (f"The group can award {budget.amount}", PLAN_NEXT):
+        outbox.tell(line, to=who_runs(budget), about=budget, by=by)
     _tell_holder(budget, by=by)
 
 

@@ -101,7 +101,7 @@ class InvoiceForm(SharesForm, forms.ModelForm):
         self.fields["payer"].choices = [("", "Choose who paid"), *names, (SEVERAL, "Several of them")]
         if invoice.is_fee:
             del self.fields["payer"]
-            self.fields["vat"].disabled = True  # a fund would count VAT as its own money
+            self.fields["vat"].disabled = not invoice.vat_pence  # a fund would count VAT as its own money
         self.initial |= self._stored() if saved else at_first
         for school in schools:
             self._add(school)

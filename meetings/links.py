@@ -27,5 +27,7 @@ def read_link(token, rows):
     row = rows.filter(pk=row).first()
     if not (row and person.is_active and person.has_joined):
         return None
-    school = Succession.objects.now_among(roles_of(person).seats.get(follow(row.SCOPE.group, row), ()), school)
-    return (row, School.objects.get(pk=school), person) if school else None
+    own = roles_of(person).seats.get(follow(row.SCOPE.group, row), ())
+    if school not in own:
+        school = Succession.objects.became([school]).get(school)
+    return (row, School.objects.get(pk=school), person) if school in own else None

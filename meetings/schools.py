@@ -88,8 +88,8 @@ def rows_of(meeting, posts=None):
     answers = _by_school(meeting.answers.select_related("given_by"), posts)
     attendance = _by_school(meeting.attendances.select_related("person"), posts) if meeting.has_begun else {}
     answers = {school: each for school, each in answers.items() if each.schedule_version == meeting.schedule_version}
-    if meeting.has_begun and not attendance:
-        answers = _of_former_schools(answers, posts) | answers
+    if meeting.has_begun:
+        answers = _of_former_schools(answers, posts, attendance) | answers
     followed = _successors_of([school for school in attendance if school not in posts])
     schools = [school for school in posts if school in attendance or school.pk not in followed]
     rows = []
@@ -99,12 +99,12 @@ def rows_of(meeting, posts=None):
     return rows
 
 
-def _of_former_schools(answers, schools):
+def _of_former_schools(answers, schools, recorded):
     """{one of `schools`: the one of `answers` that it gave before it converted}. After a merger, "coming" counts."""
-    gone = sorted(answers.keys() - schools, key=lambda school: (kind_of(answers[school]) == "yes", school.pk))
-    by_id = {school.pk: school for school in schools}
-    became = Succession.objects.former_schools(by_id) if gone else {}
-    return {by_id[became[school.pk]]: answers[school] for school in gone if school.pk in became}
+    gone = [answer for school, answer in answers.items() if school not in schools and school not in recorded]
+    gone.sort(key=lambda answer: kind_of(answer) == "yes")
+    became = Succession.objects.became([answer.school_id for answer in gone])
+    return {school: answer for answer in gone for school in schools if became.get(answer.school_id) == school.pk}
 
 
 def _successors_of(schools):

@@ -185,11 +185,13 @@ def term_ends(post):
 
 
 def shares_role(post):
-    """The officers hear that someone else has the job of `post` too, if whoever offered it can't remove them."""
+    """Someone else has the job of `post` too, and whoever offered it can't remove them. The head teacher hears of it
+    if they can, and otherwise the officers."""
     for other in Post.objects.not_ended().accepted().beside(post).exclude(ends_on__lte=post.starts_on):
         if post.offered_by and not other.can_be_ended_by(post.offered_by):
             line = f"{post.user} {post.news}, but {other.user} has this role too. Remove them if they have handed over"
-            outbox.tell(line, to=members.officers_of(post.school.authority), about=post.school, must_act=True)
+            to = [person for person in members.budget_holders([post.school]) if other.can_be_ended_by(person)]
+            outbox.tell(line, to=to or members.officers_of(post.school.authority), about=post.school, must_act=True)
 
 
 def term_set(post, *, by):

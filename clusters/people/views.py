@@ -109,11 +109,9 @@ def _who_shares(post, day, reader):
     """A sentence on who else has the job of `post` after `day`, if usually one person has it."""
     others = Post.objects.not_ended().beside(post) if post.job in SOLE else []
     others = [other for other in others if not other.ends_on or other.ends_on > day]
-    who_removes = (
-        "you remove" if all(other.can_be_ended_by(reader) for other in others) else "a governance officer removes"
-    )
+    until = "you remove them" if all(other.can_be_ended_by(reader) for other in others) else "they’re removed"
     names = " and ".join(other.holder for other in others)
-    return f"{names} will have this role too, until {who_removes} them." if names else ""
+    return f"{names} will have this role too, until {until}." if names else ""
 
 
 def _check(place, invitation, user):

@@ -5,7 +5,7 @@ from datetime import timedelta
 from django.apps import apps
 from django.conf import settings
 from django.db import models
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import Exists, F, OuterRef, Q
 from django.urls import reverse
 from django.utils import timezone
 
@@ -69,9 +69,13 @@ class SuccessionQuerySet(ScopedQuerySet):
             step = {link.predecessor_id: found[link.predecessor_id] for link in links if link.has_earlier}
         return found
 
-    def now_among(self, school_ids, school_id):
-        """Which of `school_ids` this school is, or has become; None if it's none of them."""
-        return school_id if school_id in school_ids else self.former_schools(school_ids).get(school_id)
+    def became(self, school_ids):
+        """{one of `school_ids` that has closed: the id of the new school that opened in its place}. Not after a split,
+        nor if a school took it in that was there before and so could speak for itself. No query without ids."""
+        links = self.completed().filter(
+            predecessor__in=school_ids, successor__opened_on__gte=F("predecessor__closes_on")
+        )
+        return dict(links.exclude(link_type__endswith=SPLIT).values_list("predecessor", "successor"))
 
     def with_something_to_move(self):
         """Those whose old school is in a group, or was until it closed, or still has people."""

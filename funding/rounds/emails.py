@@ -15,7 +15,7 @@ from outbox import actions as outbox
 
 def planned(budget, days, *, by):
     """All the group's people: on which `days` a panel meets."""
-    outbox.take_back_ending(PLAN_NEXT, about=budget)
+    outbox.take_back(PLAN_NEXT, about=budget)
     outbox.tell(f"A panel meets on {days}", to=members.who_is_told(budget.group), about=budget, by=by)
 
 

@@ -45,12 +45,12 @@ def leave(post, *, ends_on, successors, owners, next_name="", next_email="", not
         _ask_for_new_owner(followup, post, by=by)
     offices = {office: office.ends_on for office in leaving.offices_that_end_with(post)}
     people.leave(post, ends_on=ends_on, successors=successors, note=note, by=by)
+    post.refresh_from_db(fields=["ends_on"])
     for office, before in offices.items():
         office.refresh_from_db(fields=["starts_on", "ends_on"])
         if office.ends_on != before and not office.successors.not_ended().exists():
-            verb = "have left" if office.is_over else "are leaving"
+            verb = "have left" if post.is_over else "are leaving"
             emails.ended_with_job(office, because=f"they {verb} {post.school}", by=by)
-    post.refresh_from_db(fields=["ends_on"])
     for group in leaving.groups_left_with(post):
         minutes.release(post.user, group, since=leaving.gone_from(group, post))
     for group in leaving.seats_lost_with(post):

@@ -40,8 +40,7 @@ class CorrectionForm(SharesForm, ReasonForm):
         self.sign = -1 if invoice.net_pence < 0 else 1
         self.initial |= dict(zip(("net", "vat"), map(abs, totals_now(invoice)), strict=True))
         self.initial["seen"] = last_correction(invoice)
-        if invoice.is_fee:
-            self.fields["vat"].disabled, self.initial["vat"] = True, 0
+        self.fields["vat"].disabled = invoice.is_fee and not self.initial["vat"]
         schools = members_and([*self.before, *source_of(invoice).schools], invoice.group)
         if self.chosen_split == Split.PUPILS:
             fill_in_pupils(schools)

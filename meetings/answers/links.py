@@ -33,7 +33,7 @@ def read_link(token):
     except signing.BadSignature:
         return None
     questions = {question.school.pk: question for question in _questions(person, meeting)}
-    return questions.get(Succession.objects.now_among(questions, school))
+    return questions.get(school) or questions.get(Succession.objects.became([school]).get(school))
 
 
 def reply_address(meeting, person):

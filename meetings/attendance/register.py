@@ -13,11 +13,14 @@ from meetings.attendance.models import Attendance
 
 def was_there(meeting):
     """{school: whether it came}, by name, as the minutes have it: who is in the group may have changed since. Before
-    they are begun, a school came if it said it would. One or three queries."""
+    they are begun, a school came if it said it would, also before it converted. One to four queries."""
     if recorded := meeting.attendances.select_related("school").order_by("school__name", "school__urn"):
         return {each.school: each.state == Attendance.State.PRESENT for each in recorded}
     schools = members.member_schools(meeting.group, dates.in_london(meeting.starts_at).date())
-    coming = set(meeting.answers.up_to_date().exclude(choice=Answer.Choice.CANT_COME).values_list("school", flat=True))
+    choices = dict(meeting.answers.up_to_date().values_list("school", "choice"))
+    coming = {school for school, choice in choices.items() if choice != Answer.Choice.CANT_COME}
+    academies = Succession.objects.became(coming - {school.pk for school in schools}).values()
+    coming |= set(academies) - choices.keys()
     return {school: school.pk in coming for school in schools}
 
 

@@ -159,7 +159,7 @@ def _of_former_schools(answers, schools):
     """{(date's id, one of the ids `schools`): what it chose before it converted}, for when it's too late to ask again.
     After a merger, the worse answer counts."""
     gone = [answer for answer in answers if answer.school_id not in schools]
-    became = Succession.objects.former_schools(schools) if gone else {}
+    became = Succession.objects.became({answer.school_id for answer in gone})
     gone.sort(key=lambda answer: ("yes", "maybe", "no").index(answer.choice))
     return {(each.date_id, became[each.school_id]): each.choice for each in gone if each.school_id in became}
 

@@ -71,7 +71,8 @@ def _as_before(request, authority):
     if "again" not in request.GET:
         return None
     earlier = get_object_or_404(authority.notices, pk=id_in(request.GET["again"]))
-    return {"title": earlier.title, "text": earlier.text, "groups": list(earlier.groups.all())}
+    ends_on = None if earlier.has_ended else earlier.ends_on
+    return {"title": earlier.title, "text": earlier.text, "groups": list(earlier.groups.all()), "ends_on": ends_on}
 
 
 @requires(Permission.NOTICE_POST, on=Notice)

@@ -87,7 +87,7 @@ def test_an_officer_gives_several_clusters_money_by_one_formula(cast, sign_in, n
     budget = Budget.objects.get(group=other)
     assert (budget.amount_pence, budget.reserve_pence, budget.fund.balance()) == (60_000, 6_000, 60_000)
     assert Budget.objects.count() == 2
-    assert "The group can award" in news_to(cast.organiser)[-1]
+    assert "The group can award" in news_to(cast.organiser)[-2]
 
 
 def test_whoever_is_said_to_hold_the_money_hears_of_it(cast, told):

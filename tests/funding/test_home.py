@@ -107,7 +107,7 @@ def test_the_award_of_a_closed_school_waits_to_be_moved(money, cast, sign_in):
     with time_machine.travel(academy.opened_on + timedelta(hours=36)):
         client = sign_in(cast.organiser)
         page = client.get(thing.url)
-        assert "Moss Bank Primary School has closed." in words(page)
+        assert "Moss Bank Primary School has closed. £1,000.00 was due before then." in words(page)
         press(client, page, school=academy.pk)
 
         assert thing.text not in said(cast.organiser)

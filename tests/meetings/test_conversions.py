@@ -10,6 +10,8 @@ from clusters.successions import actions as successions
 from meetings.actions import schedule
 from meetings.answers import actions as answers
 from meetings.answers.links import answer_link
+from meetings.attendance import actions as attendance
+from meetings.attendance.register import schools_away
 from meetings.decisions import actions as decisions
 from meetings.links import reply_link
 from meetings.minutes import actions as minutes
@@ -27,8 +29,8 @@ DURING_THE_MEETING = "2027-01-14T14:00Z"
 def convert(cast):
     """Confirm that the schools become one academy on 1 January, and return it."""
 
-    def confirm(*schools, moves_people=True):
-        academy = factories.school("Moss Bank Academy", opened_on=date(2027, 1, 1))
+    def confirm(*schools, into=None, moves_people=True):
+        academy = into or factories.school("Moss Bank Academy", opened_on=date(2027, 1, 1))
         for school in schools:
             School.objects.filter(pk=school.pk).update(status=School.Status.CLOSED, closes_on=date(2026, 12, 31))
             link = follows(academy, School.objects.get(pk=school.pk))
@@ -115,6 +117,7 @@ def test_the_minutes_begin_with_what_the_old_schools_answered(cast, draft, conve
         answers.answer(meeting, school, choice="coming" if school == getattr(cast, coming) else "cant_come", by=head)
     now.move_to("2027-01-18T09:00Z")
     academy = convert(*heads)
+    assert schools_away(meeting) == []
 
     minutes.send(meeting, by=cast.organiser)
 
@@ -122,3 +125,30 @@ def test_the_minutes_begin_with_what_the_old_schools_answered(cast, draft, conve
         cast.brook_lane.pk: "present",
         academy.pk: "present",
     }
+
+
+def test_apologies_from_before_a_conversion_stay_apologies(cast, draft, convert, now):
+    meeting = schedule(draft(), by=cast.organiser)
+    answers.answer(meeting, cast.moss_bank, choice="cant_come", by=cast.member)
+    academy = convert(cast.moss_bank)
+    now.move_to(DURING_THE_MEETING)
+
+    for is_here in (True, False):
+        attendance.record(meeting, academy, is_here=is_here, by=cast.organiser)
+
+    assert meeting.attendances.get(school=academy).state == "apologies"
+
+
+def test_a_school_that_takes_in_another_speaks_only_for_itself(cast, draft, convert, now, client):
+    assert cast.third  # Ferndale is in the cluster, and doesn't answer
+    meeting = schedule(draft(), by=cast.organiser)
+    answers.answer(meeting, cast.moss_bank, choice="coming", by=cast.member)
+    link = answer_link(meeting, cast.moss_bank, cast.member)
+    convert(cast.moss_bank, into=cast.ferndale)
+    now.move_to("2027-01-04T09:00Z")
+    assert client.get(link).status_code == 410
+    now.move_to(DURING_THE_MEETING)
+
+    minutes.send(meeting, by=cast.organiser)
+
+    assert meeting.attendances.get(school=cast.ferndale).state == "absent"

@@ -91,8 +91,18 @@ def test_an_officer_is_asked_to_remove_a_chair_of_governors_who_hands_over(
     confirm(client, checked)
     actions.accept(Post.objects.offered().get(job=Job.CHAIR_OF_GOVERNORS), by=cast.governor)
 
-    assert f"until {'you remove' if by_officer else 'a governance officer removes'} them" in text(checked)
+    assert ("until you remove them" if by_officer else "until they’re removed") in text(checked)
     assert any(f"but {chair} has this role too" in line for line in news_to(cast.officer)) is not by_officer
+
+
+def test_the_head_teacher_is_asked_to_remove_a_clerk_who_is_replaced(cast, invite, news_to):
+    jobs = (Job.CHAIR_OF_GOVERNORS, Job.GOVERNORS_CLERK)
+    chair, clerk = (factories.post(factories.person(), cast.moss_bank, job).user for job in jobs)
+
+    actions.accept(invite(job=Job.GOVERNORS_CLERK, email=cast.governor.email, by=chair), by=cast.governor)
+
+    line = f"but {clerk} has this role too"
+    assert [any(line in each for each in news_to(person)) for person in (cast.member, cast.officer)] == [True, False]
 
 
 def test_who_has_the_role_already_is_pointed_out(cast, sign_in, at_school):

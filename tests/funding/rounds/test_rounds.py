@@ -43,13 +43,16 @@ def test_a_panel_meets_in_each_term_or_half_term_and_never_in_holidays(cast):
 def test_a_summary_no_longer_asks_for_a_panel_that_has_been_planned(money, cast, news_to):
     chair = cast.of_cluster.chair
     set_up(money.budget, by=cast.organiser)
-    assert "Next, plan when a panel meets" in news_to(chair)[0]
+    assert "Next, plan when a panel meets" in news_to(chair)[1]
 
     actions.plan(
         [Round(budget=money.budget, closes_on=date(2027, 5, 4), panel_on=date(2027, 5, 11))], by=cast.organiser
     )
 
-    assert news_to(chair) == ["SEND money: A panel meets on Tuesday 11 May"]
+    assert news_to(chair) == [
+        "SEND money: The group can award £10,000.00",
+        "SEND money: A panel meets on Tuesday 11 May",
+    ]
 
 
 def test_the_chair_plans_the_year_at_once(money, cast, sign_in):

@@ -337,3 +337,12 @@ def test_the_page_for_a_governor_says_nothing_of_a_head_teachers_handover(cast, 
 
     assert "What happens" in shown
     assert "what the next person finds" not in shown
+
+
+def test_someone_who_gives_notice_is_not_said_to_have_left(cast, news_to):
+    today, post = timezone.localdate(), cast.member.posts.get(school=cast.moss_bank)
+    factories.post(cast.member, cast.cluster, Job.CHAIR, starts_on=today + timedelta(days=60))
+
+    leave(post, ends_on=today + timedelta(days=30), successors={}, owners={}, by=cast.member)
+
+    assert "won’t be chair, because they are leaving Moss Bank" in news_to(cast.organiser)[-1]

@@ -116,7 +116,7 @@ def test_a_withdrawn_notice_is_for_officers_alone(cast, sign_in, officer, post, 
 
 
 def test_a_withdrawn_notice_is_posted_again_without_typing_it(cast, officer, post):
-    notice = post("Grnats", [cast.cluster])
+    notice = post("Grnats", [cast.cluster], ends_on=timezone.localdate() + timedelta(days=30))
     again = f"{POST}?again={notice.pk}"
 
     assert f'href="{again}"' in text(send(officer, f"{notice.get_absolute_url()}withdraw/"))
@@ -124,6 +124,7 @@ def test_a_withdrawn_notice_is_posted_again_without_typing_it(cast, officer, pos
 
     new = Notice.objects.current().get()
     assert (new.title, new.text, list(new.groups.all())) == ("Grants", notice.text, [cast.cluster])
+    assert new.ends_on == notice.ends_on
 
 
 def test_an_officer_cannot_start_from_another_councils_notice(cast, officer):
