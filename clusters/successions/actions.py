@@ -12,15 +12,13 @@ from django.utils import timezone
 from clusters import emails, history, members
 from clusters.models import Group, Membership, School, Succession
 from clusters.successions.memberships import join, join_beside
-from clusters.successions.models import JUST_BEFORE
+from clusters.successions.models import LONG_BEFORE, opens_in_place
 from clusters.successions.people import invite, leave_time_to_finish, who_may_move
 from common.dates import short_day
 from common.wording import listed
 from outbox import actions as outbox
 
 ONE_DAY = timedelta(days=1)
-LONG_BEFORE = timedelta(days=365)
-"""A school that opened so long before another closed was its neighbour, even if the day of closing is a guess."""
 
 
 # --- deciding -------------------------------------------------------------------------------------------
@@ -78,8 +76,7 @@ def plan(succession, *, by):
 def _day_of_move(school, successor):
     """The day on which `successor` takes the place of `school`, or None if the register does not say. One that was
     there before takes it when `school` closes."""
-    before = JUST_BEFORE if school.closes_on and not school.closing_is_assumed else LONG_BEFORE
-    if successor.opened_on and successor.opened_on > (school.closes_on or timezone.localdate()) - before:
+    if opens_in_place(school, successor):
         return successor.opened_on
     return school.closes_on and school.closes_on + ONE_DAY
 

@@ -5,7 +5,7 @@ from datetime import timedelta
 from django.apps import apps
 from django.conf import settings
 from django.db import models
-from django.db.models import Exists, F, OuterRef, Q
+from django.db.models import Exists, OuterRef, Q
 from django.urls import reverse
 from django.utils import timezone
 
@@ -17,6 +17,14 @@ SPLIT = "Split School"
 """How the register's `link_type` ends where a school splits."""
 JUST_BEFORE = timedelta(days=31)
 """A school that opened longer before another's known last day was its neighbour: it didn't open in its place."""
+LONG_BEFORE = timedelta(days=365)
+"""A school that opened so long before another closed was its neighbour, even if the day of closing is a guess."""
+
+
+def opens_in_place(school, successor):
+    """Whether `successor` is known to be new, and wasn't there beside `school` before."""
+    before = JUST_BEFORE if school.closes_on and not school.closing_is_assumed else LONG_BEFORE
+    return bool(successor.opened_on) and successor.opened_on > (school.closes_on or timezone.localdate()) - before
 
 
 def _has_earlier_link():
@@ -70,12 +78,14 @@ class SuccessionQuerySet(ScopedQuerySet):
         return found
 
     def became(self, school_ids):
-        """{one of `school_ids` that has closed: the id of the new school that opened in its place}. Not after a split,
-        nor if a school took it in that was there before and so could speak for itself. No query without ids."""
-        links = self.completed().filter(
-            predecessor__in=school_ids, successor__opened_on__gte=F("predecessor__closes_on")
-        )
-        return dict(links.exclude(link_type__endswith=SPLIT).values_list("predecessor", "successor"))
+        """{one of `school_ids`: the id of the school that has opened in its place}, one step on. Not after a split, nor
+        if a school took it in that was there before and so could speak for itself. No query without ids."""
+        links = self.confirmed().filter(predecessor__in=school_ids, successor__opened_on__lte=timezone.localdate())
+        return {
+            link.predecessor_id: link.successor_id
+            for link in links.select_related("predecessor", "successor")
+            if not link.is_split and opens_in_place(link.predecessor, link.successor)
+        }
 
     def with_something_to_move(self):
         """Those whose old school is in a group, or was until it closed, or still has people."""

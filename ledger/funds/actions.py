@@ -74,9 +74,7 @@ def _locked(fund_id, *, taking, besides=None):
     promised, refunds = fund.held_back(besides=besides)
     left = fund.balance() - promised - refunds
     if taking > max(left, 0):
-        said = (
-            f"{fund} has {pounds(left)} left, which is less than the {pounds(taking)} that this would take out of it."
-        )
+        said = f"{fund} has {pounds(left)} left, which is less than the {pounds(taking)} that this takes out of it."
         if refunds:
             said += f" {pounds(refunds)} is still to be refunded."
         raise ValidationError(f"{said} {pounds(promised)} is promised to schools." if promised else said)

@@ -69,15 +69,10 @@ class Tab:
     def says(self):
         """ "owed by 5 schools", or "owed to 2 members and 1 fund"."""
         kinds = [each["kind"] for each in self.sums if each["kind"]]
-        funds = len(self.sums) - len(kinds)
-        parties = (
-            [count(len(kinds), "school" if set(kinds) == {School.Kind.SCHOOL} else "member")]
-            if kinds or not funds
-            else []
-        )
-        if funds:
-            parties.append(count(funds, "fund"))
-        return f"owed {'to' if self.name == 'owe' else 'by'} {listed(parties)}"
+        noun = "school" if set(kinds) == {School.Kind.SCHOOL} else "member"
+        numbers = {noun: len(kinds), "fund": len(self.sums) - len(kinds)}
+        parties = listed([count(number, noun) for noun, number in numbers.items() if number])
+        return f"owed {'to' if self.name == 'owe' else 'by'} {parties}"
 
 
 @as_strict_as(Permission.RECHARGE_RECORD)

@@ -23,16 +23,17 @@ from tests.closing import follows
 from tests.pages import words
 
 DURING_THE_MEETING = "2027-01-14T14:00Z"
+CLOSED = {"status": School.Status.CLOSED, "closes_on": date(2026, 12, 31)}
 
 
 @pytest.fixture
 def convert(cast):
     """Confirm that the schools become one academy on 1 January, and return it."""
 
-    def confirm(*schools, into=None, moves_people=True):
+    def confirm(*schools, into=None, moves_people=True, register=CLOSED):
         academy = into or factories.school("Moss Bank Academy", opened_on=date(2027, 1, 1))
         for school in schools:
-            School.objects.filter(pk=school.pk).update(status=School.Status.CLOSED, closes_on=date(2026, 12, 31))
+            School.objects.filter(pk=school.pk).update(**register)
             link = follows(academy, School.objects.get(pk=school.pk))
             people = list(successions.plan(link, by=cast.officer).people) if moves_people else []
             successions.confirm(link, people=people, by=cast.officer)
@@ -152,3 +153,19 @@ def test_a_school_that_takes_in_another_speaks_only_for_itself(cast, draft, conv
     minutes.send(meeting, by=cast.organiser)
 
     assert meeting.attendances.get(school=cast.ferndale).state == "absent"
+
+
+@pytest.mark.parametrize(
+    "register",
+    [{"status": School.Status.OPEN}, CLOSED | {"closes_on": date(2027, 1, 3), "closing_is_assumed": True}],
+    ids=["still shown as open", "closing day assumed"],
+)
+def test_an_answer_counts_though_the_register_is_late(cast, draft, convert, now, register):
+    meeting = schedule(draft(), by=cast.organiser)
+    answers.answer(meeting, cast.moss_bank, choice="coming", by=cast.member)
+    academy = convert(cast.moss_bank, register=register)
+    now.move_to(DURING_THE_MEETING)
+
+    minutes.send(meeting, by=cast.organiser)
+
+    assert meeting.attendances.get(school=academy).state == "present"

@@ -47,7 +47,7 @@ def test_fees_go_in_and_money_comes_out_but_never_more_than_is_there(seven, sign
     with pytest.raises(ValidationError) as refusal:
         seven.issued(parts={seven.schools[4]: -50_001}, net_pence=-50_001, into_fund=fund, **TAKEN_OUT)
     assert refusal.value.messages == [
-        "Training fund has £500.00 left, which is less than the £500.01 that this would take out of it."
+        "Training fund has £500.00 left, which is less than the £500.01 that this takes out of it."
     ]
 
 

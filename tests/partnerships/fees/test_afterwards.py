@@ -4,6 +4,7 @@ import pytest
 from django.utils import timezone
 
 from ledger import actions as ledger
+from ledger.corrections import actions as corrections
 from ledger.models import Agreement
 from ledger.payments import actions as payments
 from ledger.shares.table import key_of
@@ -53,6 +54,18 @@ def test_a_correction_adds_no_vat_to_a_fee(collect, lead, issue, correct):
 
     assert fee.into_fund.balance() == 35_500
     assert "gets £455.00 from 2 schools, since corrected to £355.00." in words(lead.get(fee.get_absolute_url()))
+
+
+def test_vat_that_a_fee_already_has_can_be_taken_off(cast, collect, lead, issue):
+    fee, parts = issue(collect().invoice), {cast.moss_bank: 25_500, cast.brook_lane: 20_000}
+    issue(corrections.add(fee, totals=(45_500, 9_100), parts=parts, reason="With VAT", by=cast.lead))
+    form = lead.get(at("correct", fee))
+    assert 'name="vat"' in text(form)
+
+    press(lead, press(lead, form, reason="A fee has no VAT", vat=""))
+    issue(fee.corrections.open().get())
+
+    assert fee.into_fund.balance() == 45_500
 
 
 def test_the_fund_says_which_line_corrects_or_cancels_a_fee(cast, collect, lead, issue, correct):
