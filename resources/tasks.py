@@ -46,14 +46,16 @@ def invoice_contracts(after=0):
 
 
 @shared_task(expires=3600)
-def warn_of_closures():
+def warn_of_closures(after=0):
     """Warn schools of bookings and cover for after either school has closed."""
     if tasks.is_daytime():
+        if not after:
+            tasks.for_each(CoverRequest.objects.whose_lender_closes(), cover.warn_of_closure)
+            tasks.for_each(CoverRequest.objects.whose_school_closes(), cover.warn_of_closure)
         booked = Booking.objects.values("resource")
         affected = booked.after_owner_closes().union(booked.after_school_closes())
-        tasks.for_each(Resource.objects.filter(pk__in=affected), bookings.warn_of_closure)
-        tasks.for_each(CoverRequest.objects.whose_lender_closes(), cover.warn_of_closure)
-        tasks.for_each(CoverRequest.objects.whose_school_closes(), cover.warn_of_closure)
+        resources = Resource.objects.filter(pk__in=affected)
+        tasks.in_batches(resources, bookings.warn_of_closure, task=warn_of_closures, after=after)
 
 
 @shared_task(expires=3600)

@@ -209,10 +209,10 @@ def test_whoever_booked_for_after_a_closure_is_warned_once_it_is_confirmed(cast,
     assert told() == {cast.sbm.email: ["You can’t have Minibus after Thursday 14 January 2027"]}
 
 
-def test_the_warning_of_a_closure_lists_the_bookings_after_the_last_day(cast, swimming, emails_to):
+def test_the_warning_of_a_closure_lists_the_bookings_after_the_last_day(cast, swimming, emails_to, in_batches):
     School.objects.filter(pk=cast.brook_lane.pk).update(closes_on="2027-01-14", status=School.Status.CLOSED)
 
-    warn_of_closures()
+    in_batches(warn_of_closures)
 
     listed = [line for line in text_of(emails_to(cast.sbm)[-1].body).splitlines() if line.startswith("- ")]
     assert listed == [f"- Thursday {day} February 2027, 10am to midday" for day in (4, 11)]
