@@ -101,10 +101,8 @@ def _to_move(user):
     instalments = Instalment.objects.of_closed_schools(groups).select_related("school", "request")
     for each in instalments.order_by("request", "due_on").distinct("request") if groups else ():
         verb, button = ("ask a colleague to move", "Open") if works_at(each.school, user) else ("move", "Move")
-        text, url = (
-            f"{each.school.short_name} has closed: {verb} its award",
-            reverse("funding:move_award", args=[each.request_id]),
-        )
+        text = f"{each.school.short_name} has closed: {verb} its award"
+        url = reverse("funding:move_award", args=[each.request_id])
         yield ToDo(text, str(each.request), button, url, each.due_on, each.school)
 
 

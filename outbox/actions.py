@@ -238,9 +238,10 @@ def release(*, sent_until=None):
 
 @transaction.atomic
 def summarise(user, *, until):
-    """Send `user` the news from before `until`, by what it is about and with what they must act on first. Someone who
-    has left a job meanwhile gets none about what they can no longer open, unless they must act on it: an action stays
-    theirs."""
+    """Send `user` the news from before `until`, grouped by topic. Topics that they must act on come first.
+
+    Someone who has left a job meanwhile gets none about what they can no longer open, unless they must act on it: an
+    action stays theirs."""
     news = list(News.objects.filter(reader=user, created_at__lt=until).select_for_update().order_by("about", "pk"))
     topics = [list(lines) for _, lines in groupby(news, key=lambda item: item.about)]
     if news and _jobs_left_since(min(item.created_at for item in news), user).exists():

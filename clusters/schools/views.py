@@ -48,10 +48,7 @@ def school(request, pk):
 @requires(Permission.POST_VIEW, on=School)
 def people(request, school):
     """Who has which role at the school and until when, with what the reader can do about each."""
-    posts = [
-        (post, request.user.has_perm(Permission.POST_CHANGE, post) and post.may_be_changed_by(request.user))
-        for post in _posts_at(school)
-    ]
+    posts = [(post, post.can_be_ended_by(request.user)) for post in _posts_at(school)]
     bad_address = with_bad_address([post for post, may_change in posts if may_change])
     context = {"school": school, "posts": posts, "bad_address": bad_address}
     return render(request, "clusters/schools/people.html", context)

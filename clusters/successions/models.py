@@ -78,8 +78,8 @@ class SuccessionQuerySet(ScopedQuerySet):
         return found
 
     def became(self, school_ids):
-        """{one of `school_ids`: the id of the school that has opened in its place}, one step on. Not after a split, nor
-        if a school took it in that was there before and so could speak for itself. No query without ids."""
+        """{one of `school_ids`: the id of the new school that directly replaced it}. Leaves out splits, and mergers
+        into an existing school, which can answer for itself. No query without ids."""
         links = self.confirmed().filter(predecessor__in=school_ids, successor__opened_on__lte=timezone.localdate())
         return {
             link.predecessor_id: link.successor_id

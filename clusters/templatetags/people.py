@@ -16,7 +16,7 @@ def who_runs_it(context, group, schools=()):
     posts = list(group.posts.held_or_offered().for_listing())
     jobs = members.main_posts([post.user_id for post in posts], schools)
     organisers = [post for post in posts if post.job == Job.ORGANISER and post.has_holder]
-    may_change = {post: user.has_perm(Permission.POST_CHANGE, post) and post.may_be_changed_by(user) for post in posts}
+    may_change = {post: post.can_be_ended_by(user) for post in posts}
     return {
         "request": context["request"],
         "group": group,

@@ -96,7 +96,7 @@ def move_award(request, asks):
         lambda form: actions.move(asks, **form.cleaned_data, by=request.user),
         title="Has something changed?",
         lead=f"{pounds(left)} of “{asks}” is still to be paid to {listed(map(str, paid_to))}." if left else "",
-        warnings=[_has_closed(school, unpaid) for school in paid_to if school.is_closed],
+        warnings=[_closure_warning(school, unpaid) for school in paid_to if school.is_closed],
         happens=[
             "The schools concerned get an email",
             "Money already paid isn’t affected",
@@ -108,7 +108,7 @@ def move_award(request, asks):
     )
 
 
-def _has_closed(school, unpaid):
+def _closure_warning(school, unpaid):
     earlier = [
         each for each in unpaid if each.school == school and school.closes_on and each.due_on <= school.closes_on
     ]

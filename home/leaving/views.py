@@ -128,8 +128,8 @@ def _ending(post, *, by):
     first = _who_follows(post) if post.job == Job.HEAD else []
     if post.ends_on and not post.school_id and post.last_day > timezone.localdate():
         first.append(f"The role ends today, instead of on {dates.day(post.last_day)}")
-    is_staff = post.school_id and not post.has_term
-    last = ["Replies, recharges, bookings and places on courses pass to the school’s leaders"] if is_staff else []
+    works_there = post.school_id and not post.has_term
+    last = ["Replies, recharges, bookings and places on courses pass to the school’s leaders"] if works_there else []
     if post.school_id and post.user != by:
         last.append("If they leave open actions that aren’t listed here, we ask the group’s organisers to pass them on")
     last += [f"The next term, from {dates.day(each.starts_on)}, won’t begin" for each in leaving.next_terms(post)]

@@ -192,7 +192,7 @@ def cancel(poll, *, by):
 @transaction.atomic
 def choose(date, *, reason="", by):
     """Book the meeting for `date`, as someone does on the booking page, and return it. What the schools answered
-    counts for it, but "if need be": those are asked again, as is one that has converted since.
+    counts for it, but schools that said "if need be", or have converted since, are asked again.
 
     A `reason`, which everyone reads, is needed for a date that a school ruled out. Raises ValidationError without it,
     and if a colleague has just chosen another date.
