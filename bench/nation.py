@@ -120,7 +120,8 @@ class Nation(Tables):
                 WHEN s % 4 = 1 THEN 'St ' || {pick(SAINTS, "hashint4(s)")} || '’s Catholic Primary School'
                 ELSE {place} || ' Primary School' END""",
             phase="CASE WHEN s % 8 = 7 THEN 'Secondary' ELSE 'Primary' END",
-            status="CASE WHEN s % 40 = 39 THEN 'closed' ELSE 'open' END",
+            status="CASE WHEN s % 40 = 39 OR s % 80 = 18 THEN 'closed' ELSE 'open' END",
+            closes_on="CASE WHEN s % 80 = 18 THEN current_date + 5 END",  # 300 at once, as on 31 August
             town=f"{pick(PLACES, f's / {SCHOOLS}')} || 'ton'",
             postcode="'AB' || (1 + s % 90) || ' ' || (1 + s % 9) || 'CD'",
             easting=f"200000 + s / {SCHOOLS} % 15 * 28000 + abs(hashint4(s)) % 26000",

@@ -120,6 +120,18 @@ def _awaited_academies(closed):
     return list(dict.fromkeys(link.successor for link in links.for_listing() if not link.successor.is_closed))
 
 
+def not_charged(fee):
+    """Today's members that joined after `fee` was collected and have no share in it, even under an old name."""
+    later = fee.group.memberships.current().filter(starts_on__gte=timezone.localdate(fee.collected_at))
+    joined = [each.school for each in later.with_members() if fee.applies_to(each.school)]
+    if not joined:
+        return []
+    charged = set(Share.objects.with_corrections(fee.invoice).values_list("school", flat=True))
+    former = Succession.objects.former_schools([each.pk for each in joined])
+    charged |= {new for old, new in former.items() if old in charged}
+    return [each for each in joined if each.pk not in charged]
+
+
 def years_to_collect(partnership):
     """(year, label) of this school year and the next, but for those whose fee was collected."""
     collected = set(partnership.fees.collected().values_list("year", flat=True))

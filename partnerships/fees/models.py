@@ -50,6 +50,10 @@ class Rates(models.Model):
         amounts = [(getattr(self, field.name), field.verbose_name) for field in fields]
         return listed([f"{short_pounds(pence)} {each}" for pence, each in amounts if pence] or ["nothing"])
 
+    def applies_to(self, member):
+        """Whether there is a rate for that kind of member."""
+        return bool(self.partner_pence if member.is_partner else self.school_pence or self.pupil_pence)
+
 
 class FeeSchemeQuerySet(ScopedQuerySet):
     def of_partnership(self, partnership):

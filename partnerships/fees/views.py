@@ -8,6 +8,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.money import pounds
 from common.pages import form_page, typed
+from common.school_days import year_of
 from common.wording import listed
 from ledger.models import with_status
 from meetings.models import Decision
@@ -22,7 +23,9 @@ def fee(request, partnership):
     """What members pay, and the years for which it was collected."""
     scheme, fees = FeeScheme.objects.of_partnership(partnership), list(partnership.fees.for_listing().with_totals())
     with_status(fee.invoice for fee in fees)
-    context = {"partnership": partnership, "scheme": scheme, "fees": fees}
+    running = [fee for fee in fees if fee.year >= year_of() and not fee.is_cancelled]
+    uncharged = [(fee, listed(map(str, joined))) for fee in running if (joined := actions.not_charged(fee))]
+    context = {"partnership": partnership, "scheme": scheme, "fees": fees, "uncharged": uncharged}
     return render(request, "partnerships/fees/detail.html", context)
 
 

@@ -1,5 +1,7 @@
 """A fee that is changed, corrected or cancelled."""
 
+from datetime import timedelta
+
 import pytest
 from django.utils import timezone
 
@@ -8,6 +10,9 @@ from ledger.corrections import actions as corrections
 from ledger.models import Agreement
 from ledger.payments import actions as payments
 from ledger.shares.table import key_of
+from partnerships.models import FeeScheme
+from tests import factories
+from tests.closing import converts
 from tests.pages import pages_in, press, text, words
 
 at = pages_in("ledger")
@@ -85,3 +90,25 @@ def test_a_fund_that_owes_a_refund_is_not_counted_as_a_member(cast, collect, lea
     correct(fee)
 
     assert "owed by 1 school and 1 fund £355.00" in words(lead.get(at("group_owed", cast.partnership)))
+
+
+def test_the_lead_sees_who_joined_later_until_they_are_charged(cast, collect, lead, page, issue, correct, time_machine):
+    fee = issue(collect().invoice)
+    converts(cast.moss_bank, by=cast.officer)
+    time_machine.move_to(timezone.now() + timedelta(days=1))
+    factories.membership(cast.partnership, cast.ferndale, starts_on=timezone.localdate())
+
+    said = words(lead.get(page("fee")))
+    assert f"collected before {cast.ferndale} joined, so they haven’t been charged. To charge them, correct" in said
+
+    key = key_of(cast.ferndale)
+    correct(fee, net="505", **{f"takes_{key}": "on", f"figure_{key}": "150"})
+    assert "been charged" not in words(lead.get(page("fee")))
+
+
+def test_a_member_without_a_rate_is_not_missed(cast, scheme, collect, lead, page):
+    FeeScheme.objects.update(partner_pence=0)
+    collect()
+    factories.membership(cast.partnership, factories.partner("The diocese"), starts_on=timezone.localdate())
+
+    assert "been charged" not in words(lead.get(page("fee")))

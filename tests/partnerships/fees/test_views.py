@@ -79,7 +79,7 @@ def test_the_pages_take_few_queries(lead, page, collect, rows):
     for number in range(rows):
         collect(YEAR - number)
 
-    assert [queries(lead, page(name)) for name in ("fee", "fee_scheme", "collect_fee")] == [6, 4, 5]
+    assert [queries(lead, page(name)) for name in ("fee", "fee_scheme", "collect_fee")] == [7, 4, 5]
 
 
 @pytest.mark.parametrize("rows", [1, 5])
