@@ -1,5 +1,7 @@
 """Who is told what about groups and their schools."""
 
+from django.utils import timezone
+
 from clusters import leaving, members
 from clusters.models import Post
 from clusters.permissions.people import who_can_open
@@ -104,6 +106,25 @@ def school_closed(membership, *, by):
     _tell_organisers(line, membership, by=by)
 
 
+def link_awaited(membership, *, by):
+    """Those who organise the group and who lead the school hear why its membership ends though another follows it."""
+    if not membership.group.is_closed:
+        to = {*members.organisers(membership.group), *members.leaders_of(membership.school)}
+        outbox.tell(_until_confirmed(membership.school), to=to, about=membership.group, by=by)
+
+
+def take_back_link_awaited(school):
+    for membership in school.memberships.select_related("group"):
+        outbox.take_back(_until_confirmed(school), about=membership.group)
+
+
+def _until_confirmed(school):
+    return (
+        f"The register says that another school follows {school}. From the day it closes, its people get none of "
+        "this group’s emails until the council’s governance officer has confirmed that"
+    )
+
+
 def _tell_organisers(line, membership, *, staying=(), by):
     """The officers hear it where there is no organiser. They also do if the school's people still have roles in the
     group: these may have moved to another school, so a person decides. `staying` are the ids of those known to stay."""
@@ -124,6 +145,8 @@ def school_followed(membership, *, successors, moving, by):
     new = listed([f"{school.name_beside(old)} from {dates.short_day(day)}" for school, day in successors.items()])
     line = f"{old} is followed by {new}. Its course places, panel seats, bookings and awards don’t move"
     line = ". ".join([line, *only_invited(old, successors)])
+    if min(successors.values()) < timezone.localdate():
+        line += ". If the group has met since, mark in the minutes whether it came"
     there = [*school.posts.not_ended() for school in successors]
     _tell_organisers(line, membership, staying=[post.user_id for post in [*moving, *there]], by=by)
 

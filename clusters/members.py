@@ -10,7 +10,7 @@ from django.db.models import Q
 from django.utils import timezone
 
 from accounts.models import User
-from clusters.models import Group, Membership, Post, ReorganisationPart, School
+from clusters.models import Group, Membership, Post, ReorganisationPart, School, Succession
 from clusters.periods import oldest_to_accept
 from clusters.permissions.people import people_with
 from clusters.permissions.roles import BUDGET_HOLDERS, MAY_ANSWER, roles_of
@@ -342,7 +342,9 @@ def groups_joined_since(day):
     school's business manager, or because their job got a seat."""
     since = Q(starts_on__gte=day) | Q(accepted_at__date__gte=day)
     newly_led = Post.objects.current().filter(since, job__in=BUDGET_HOLDERS).values("school")
-    schools = Membership.objects.current().any_of(since | Q(added_at__date__gte=day), Q(school__in=newly_led))
+    confirmed = Succession.objects.filter(confirmed_at__date__gte=day).values("successor")  # it may be backdated
+    added = since | Q(added_at__date__gte=day)
+    schools = Membership.objects.current().any_of(added, Q(school__in=newly_led), Q(school__in=confirmed))
     of_people = groups_that_tell(Post.objects.current().filter(since).values("user"))
     councils = ReorganisationPart.objects.filter(reorganisation__done_at__date__gte=day).values("authority")
     of_places = Q(pk__in=schools.values("group")) | Q(authority__in=councils)

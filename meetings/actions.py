@@ -10,15 +10,14 @@ from django.db.models import F, Max, Q
 from django.utils import timezone
 
 from clusters import history, members
-from clusters.models import Group
-from clusters.permissions.table import Permission
+from clusters.models import Group, Succession
 from common import constraints, dates, editing
 from common.facts import Change, changes, describe_changes, simple_fields
 from common.wording import cut
 from meetings import emails
 from meetings.agenda import actions as agenda_actions
 from meetings.answers.models import Answer
-from meetings.invited import invited_to, school_counted_in, seated_since
+from meetings.invited import invited_to, school_counted_in, seated_since, takes_part
 from meetings.minutes import emails as minutes_emails
 from meetings.models import Meeting, Minutes, Reminder
 from meetings.series import emails as series_emails
@@ -281,9 +280,10 @@ def invite_newcomers(meeting):
         if user.pk not in told_on or told_on[user.pk] < max(changed_on, since.get(user.pk, date.min))
     ]
     if newcomers:
-        by = meeting.booked_by if meeting.booked_by.has_perm(Permission.MEETING_VIEW, meeting) else None
+        by = meeting.booked_by if takes_part(meeting.booked_by, meeting) else None
         together = list(meeting.series.meetings.open().unchanged()) if meeting.is_unchanged_in_series else []
         posts = {school: invited.posts[school] for user in newcomers for school in invited.schools_of.get(user.pk, [])}
+        _keep_answers_of_former_schools(together or [meeting], invited.posts)
         _forget_apologies_of_leavers(together or [meeting], posts)
         if len(together) > 1:
             series_emails.invitation(meeting.series, together, to=newcomers, by=by)
@@ -292,6 +292,18 @@ def invite_newcomers(meeting):
         names = ", ".join(map(str, newcomers)) if len(newcomers) <= 7 else f"{len(newcomers)} people"
         text = f"invited {names} to “{meeting}”, who came in, came back or changed their address after it was booked"
         _record(text, meeting, by=None)
+
+
+def _keep_answers_of_former_schools(meetings, schools):
+    """Give those of `schools` that haven't answered what they said before they converted. After a merger, "coming"
+    counts."""
+    former = list(Answer.objects.to(meetings).up_to_date().exclude(school__in=schools))
+    became, ids = Succession.objects.became([each.school_id for each in former]), {school.pk for school in schools}
+    kept = [each for each in former if became.get(each.school_id) in ids]
+    for each in kept:
+        each.pk, each.school_id, each.is_first = None, became[each.school_id], False
+    kept.sort(key=lambda each: each.choice == Answer.Choice.CANT_COME)
+    Answer.objects.bulk_create(kept, ignore_conflicts=True)
 
 
 def _forget_apologies_of_leavers(meetings, posts):

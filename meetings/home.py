@@ -80,8 +80,9 @@ def _minutes(user):
     """The minutes that the person writes, from the start of the meeting until they are sent out; before it, that
     they take the notes; and afterwards, corrections that nobody has answered."""
     running = roles_of(user).places_with("group", {Role.ORGANISER, Role.CLERK})
+    chaired = roles_of(user).places_with("group", {Role.CHAIR})
     # Given a LIMIT, PostgreSQL may walk through all the country's meetings by date, expecting to find these few early.
-    found = Meeting.objects.to_write_up(user, groups=running).select_related("group")
+    found = Meeting.objects.to_write_up(user, groups=running, chaired=chaired).select_related("group")
     meetings = [each for each in found if user.has_perm(Permission.MEETING_RECORD, each)]  # they may have left a group
     for meeting in meetings[:AT_MOST]:
         text, button, url = "Take the notes", "See the meeting", meeting.get_absolute_url()

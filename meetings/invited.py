@@ -51,11 +51,11 @@ def _holders(posts):
 
 def invited_to(meeting, schools=None):
     """Who is invited to `meeting` today: the people of its group's schools, those with a job in the group, and whoever
-    booked it, as long as they may see it. Pass the group's `schools` if you have them, to save a query."""
+    booked it, as long as they take part. Pass the group's `schools` if you have them, to save a query."""
     posts, invited = members.seated_and_told(meeting.group, schools)
     booker = meeting.booked_by
     is_outside = booker.is_active and booker not in invited
-    if is_outside and booker.has_perm(Permission.MEETING_VIEW, meeting.group):
+    if is_outside and takes_part(booker, meeting.group):
         invited.append(booker)
     return Invited(posts, invited)
 
@@ -92,12 +92,12 @@ def who_may_see(meeting, people):
 
 def who_booked(meeting):
     """Who hears what schools answer: whoever booked `meeting` or, once they have left, those who run it."""
-    return who_may_see(meeting, [meeting.booked_by]) or who_runs(meeting)
+    return [meeting.booked_by] if takes_part(meeting.booked_by, meeting) else who_runs(meeting)
 
 
-def takes_part(user, meeting):
-    """Whether `user` belongs to the group of `meeting`. Someone who has left may still read its papers, by a grant."""
-    return user.has_perm(Permission.AGENDA_SUGGEST, meeting)
+def takes_part(user, meeting_or_group):
+    """Whether `user` belongs to the group. Someone who has left may still read its papers, by a grant."""
+    return user.has_perm(Permission.AGENDA_SUGGEST, meeting_or_group)
 
 
 def school_counted_in(group, person):

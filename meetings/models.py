@@ -196,14 +196,15 @@ class MeetingQuerySet(ScopedQuerySet):
         latest = self.exclude(host_school=None).order_by().values_list("host_school").annotate(Max("starts_at"))
         return {school: starts_at.timestamp() for school, starts_at in latest}
 
-    def to_write_up(self, user, *, groups):
+    def to_write_up(self, user, *, groups, chaired=()):
         """Meetings whose minutes `user` has still to send out or to correct (`has_corrections`), the earliest first:
         those at which they take the notes; and those that have begun in `groups` or that they booked, where nobody was
-        asked to or it's late. Whoever was asked may have left."""
+        asked to or it's late. Whoever was asked may have left. In the groups `chaired`, only those that are late."""
         now = timezone.now()
         recent = Q(starts_at__gt=now - UNWRITTEN) | Q(minutes__isnull=False)
         falls_to_them = Q(note_taker=None, starts_at__lte=now) | Q(ends_at__lte=now - LATE)
         usual = falls_to_them & (Q(group__in=groups) | Q(booked_by=user))
+        usual |= Q(group__in=chaired, ends_at__lte=now - LATE, minutes__sent_at=None)
         corrections = Correction.objects.open().filter(minutes=OuterRef("minutes"))
         rows = self.not_cancelled().annotate(has_corrections=Exists(corrections))
         unfinished = rows.filter(Q(minutes__sent_at=None) | Q(has_corrections=True))

@@ -12,7 +12,7 @@ from clusters import leaving, members
 from clusters.models import Post, Succession
 from clusters.permissions.people import people_with
 from clusters.permissions.roles import BUDGET_HOLDERS
-from clusters.permissions.table import OVERSEERS, WHO_MAY, Job, Permission
+from clusters.permissions.table import OVERSEERS, WHO_MAY, Job, Permission, Role
 from common import dates
 from outbox import actions as outbox
 from outbox.models import Email, label_of
@@ -149,8 +149,9 @@ def ended_with_job(office, *, because, by):
 
 
 def _tell_who_looks_after(line, office, *, by):
-    to = {*members.officers_of(office.group.authority), *members.organisers(office.group)} - {office.user}
-    outbox.tell(line, to=to, about=office.group, must_act=True, by=by)
+    group = office.group
+    to = {*members.officers_of(group.authority), *members.organisers(group), *people_with({Role.CHAIR}, on=group)}
+    outbox.tell(line, to=to - {office.user}, about=group, must_act=True, by=by)
 
 
 def successor_suggested(post, name, email, *, by):

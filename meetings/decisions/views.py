@@ -73,7 +73,11 @@ def _reply(request, decision, school, person, *, back, after=None):
         ],
         shows=(checksum(decision.text, given.reason), _warning_of_change(given)),
         refusal=decision.why_closed(own_last_days(meeting).get(school))
-        or ("" if school else "Schools that were at the meeting have already had their say."),
+        or (
+            ""
+            if school
+            else "Only schools that the minutes show as away are asked. If that’s wrong, tell the organiser."
+        ),
         button="Send",
         done="Thank you. Your reply is saved.",
         back=back,

@@ -28,6 +28,10 @@ class Plan:
             day: why for day, why in next(iter(counted), {}).items() if all(day in closed for closed in counted)
         }
         days, self.left_out = form.pattern.days(first, last, terms=terms, closed=everywhere)
+        booked = set(Meeting.objects.of_group(group).open().values_list("starts_at", flat=True))
+        taken = [day for day in days if self._at(day, "start") in booked]
+        self.left_out += [f"{dates.near_day(day)}: the group already meets at that time" for day in taken]
+        days = [day for day in days if day not in taken]
         self.hosted = Meeting.objects.of_group(group).not_cancelled().last_hosted()
         self.leave_on = dict(group.memberships.current().exclude(ends_on=None).values_list("school", "ends_on"))
         self.meetings = [self._meeting(day, self._host_on(day, form.schools)) for day in days]
@@ -48,22 +52,25 @@ class Plan:
         return self.leave_on.get(school.pk, date.max) <= day
 
     def _host_on(self, day, schools):
-        """Whose turn it is: of the schools that are open and haven't left, the one that hosted longest ago or never.
-        A partner hosts only where no school can."""
+        """Whose turn it is: of the schools that are open, haven't left and aren't due to close, the one that hosted
+        longest ago or never. A partner hosts only where no school can."""
         if self.typed["host"] != TURNS:
             return schools.get(self.typed["host"])
         is_open = [school for school in schools.values() if day not in self.closed[school.pk]]
-        host = min(is_open, key=lambda each: (self._has_left(each, day), each.is_partner, self.hosted.get(each.pk, 0)))
+        gone = [each for each in is_open if self._has_left(each, day) or (each.closes_on or date.max) < day]
+        host = min(is_open, key=lambda each: (each in gone, each.is_partner, self.hosted.get(each.pk, 0)))
         self.hosted[host.pk] = max(self.hosted.values(), default=0) + 1  # last in line
         return host
 
+    def _at(self, day, field):
+        return datetime.combine(day, self.typed[field], dates.LONDON)
+
     def _meeting(self, day, host):
-        starts_at, ends_at = (datetime.combine(day, self.typed[name], dates.LONDON) for name in ("start", "end"))
         return Meeting(
             group=self.group,
             title=self.typed["title"],
-            starts_at=starts_at,
-            ends_at=ends_at,
+            starts_at=self._at(day, "start"),
+            ends_at=self._at(day, "end"),
             host_school=host,
             **{name: self.typed[name] for name in simple_fields(Meeting)},
         )

@@ -4,6 +4,7 @@ from datetime import UTC, date, datetime
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.utils import timezone
 
 from clusters.models import School
 from clusters.successions import actions as successions
@@ -18,6 +19,7 @@ from meetings.minutes import actions as minutes
 from meetings.polls import actions as polls
 from meetings.polls.grid import Grid
 from meetings.schools import rows_of
+from meetings.tasks import invite_newcomers
 from tests import factories
 from tests.closing import follows
 from tests.pages import words
@@ -169,3 +171,29 @@ def test_an_answer_counts_though_the_register_is_late(cast, draft, convert, now,
     minutes.send(meeting, by=cast.organiser)
 
     assert meeting.attendances.get(school=academy).state == "present"
+
+
+@pytest.mark.parametrize("choice", ["coming", "cant_come"])
+def test_whoever_moved_across_is_not_asked_again(cast, draft, convert, now, choice):
+    meeting = schedule(draft(), by=cast.organiser)
+    answers.answer(meeting, cast.moss_bank, choice=choice, by=cast.member)
+    academy = convert(cast.moss_bank)
+    academy.posts.update(accepted_at=timezone.now())
+    now.move_to("2027-01-04T09:00Z")
+
+    invite_newcomers()
+
+    assert {row.school: row.answer.choice for row in rows_of(meeting)}[academy] == choice
+
+
+def test_a_head_teacher_is_invited_once_a_late_link_is_confirmed(cast, draft, convert, now, emails_to, news_to):
+    meeting = schedule(draft(), by=cast.organiser)
+    academy, head = factories.school("Moss Bank Academy", opened_on=date(2027, 1, 1)), factories.person()
+    factories.post(head, academy, job="head")
+    now.move_to("2027-01-12T09:00Z")
+    convert(cast.moss_bank, into=academy, moves_people=False)
+
+    invite_newcomers()
+
+    assert [meeting.title in email.subject for email in emails_to(head)] == [True]
+    assert "If the group has met since, mark in the minutes whether it came" in news_to(cast.organiser)[-1]

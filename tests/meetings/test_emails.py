@@ -11,7 +11,8 @@ from django.utils import timezone
 
 from meetings import actions, tasks
 from meetings.answers.actions import answer
-from meetings.models import Answer
+from meetings.invited import invited_to
+from meetings.models import Answer, Meeting
 from outbox.delivery import deliver
 from outbox.models import Email
 from outbox.rendering import text_of
@@ -154,3 +155,15 @@ def test_an_email_is_not_sent_again_to_someone_who_has_left(cast, draft, sign_in
     sign_in(cast.organiser).post(reverse("outbox:send_again", args=[email.pk]))
     deliver()
     assert [m.to for m in mail.outbox] == []
+
+
+def test_a_leaver_who_may_still_read_the_papers_no_longer_hears_the_answers(cast, draft, news_to):
+    meeting = actions.schedule(draft(), by=cast.member)
+    cast.member.posts.update(ends_on=timezone.localdate())
+    cast.cluster.grants.create(what="papers", to_person=cast.member, granted_by=cast.organiser)
+    meeting, head = Meeting.objects.for_guard().get(pk=meeting.pk), cast.third
+
+    answer(meeting, cast.ferndale, choice="cant_come", by=head)
+
+    assert (len(news_to(cast.organiser)), news_to(cast.member)) == (1, [])
+    assert cast.member not in invited_to(meeting).people

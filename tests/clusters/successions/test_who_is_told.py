@@ -2,6 +2,7 @@
 
 from datetime import date, timedelta
 
+import pytest
 from django.db import transaction
 from django.urls import reverse
 
@@ -137,3 +138,16 @@ def test_organisers_hear_again_of_a_closure_that_was_taken_back_in_between(cast,
         actions.end_memberships([old], report=Report(), by=cast.officer)
 
     assert ["has closed" in line for line in news_to(cast.organiser)] == [True, False, False, True]
+
+
+@pytest.mark.parametrize("decide", [actions.confirm, actions.dismiss])
+def test_organisers_hear_that_a_conversion_waits_unless_it_is_decided_first(cast, old, academy, news_to, decide):
+    link = follows(academy, old)
+    with transaction.atomic():
+        for _ in range(2):
+            actions.end_memberships([old], report=Report(), by=cast.officer)
+    assert ["governance officer has confirmed" in line for line in news_to(cast.organiser)] == [True]
+
+    decide(link, by=cast.officer)
+
+    assert ["governance officer has confirmed" in line for line in news_to(cast.organiser)] == [False]

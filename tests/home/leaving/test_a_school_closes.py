@@ -16,6 +16,7 @@ from config.tasks import end_roles_after_closures
 from home.leaving import actions
 from tests import factories
 from tests.closing import follows
+from tests.pages import words
 from tests.present import now
 
 __all__ = ["now"]
@@ -249,3 +250,18 @@ def test_a_role_ends_after_a_job_at_another_school_that_they_were_leaving(cast, 
     register_says(cast.brook_lane)
 
     assert not survives(office)
+
+
+def test_the_head_teacher_reads_why_their_groups_have_gone(cast, sign_in):
+    register_says(cast.moss_bank)
+
+    assert "Your school has closed, so it’s in no group." in words(sign_in(cast.member).get("/"))
+
+
+def test_the_chair_hears_that_the_organisers_role_will_end(cast, office, now, news_to):
+    chair = cast.of_cluster.chair
+    register_says(cast.brook_lane)
+
+    end_roles_after_closures()
+
+    assert "last day as organiser" in news_to(chair)[-1]

@@ -143,6 +143,17 @@ def test_minutes_that_are_two_weeks_late_wait_for_the_organiser_too(cast, begun,
     assert to_do(cast.organiser) == to_do(cast.member) == [("Write the minutes", address("write_minutes", begun))]
 
 
+def test_late_minutes_wait_for_the_chair_until_they_are_sent(cast, begun, now):
+    chair = cast.of_cluster.chair
+    assert to_do(chair) == []
+    now.shift(timedelta(days=15))
+    assert to_do(chair) == [("Write the minutes", address("write_minutes", begun))]
+
+    send(begun, by=chair)
+
+    assert to_do(chair) == []
+
+
 def test_whoever_no_longer_takes_the_notes_is_told(cast, meeting, sign_in, told):
     client = sign_in(cast.organiser)
     submit(client, "meetings:note_taker", meeting.pk, person=cast.member.pk)

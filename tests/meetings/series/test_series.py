@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 from icalendar import Calendar
 
+from clusters.models import School
 from meetings import actions
 from meetings.models import Meeting, Term
 from meetings.series.pattern import HALF_TERM, MONTH, Pattern
@@ -126,11 +127,32 @@ def test_a_second_series_warns_of_the_first_and_its_hosts_still_take_turns(cast,
     typed |= {"until_day": "28", "until_month": "2", "until_year": "2027"}
     confirm(client, press(client, client.get(url), **typed))
 
-    again = press(client, client.get(url), **typed)
+    again = press(client, client.get(url), **typed | {"start": "2pm"})
 
     assert "2 schools have another meeting at that time on Wednesday 6 January." in text(again)
     first, second, third = (where for _, where in again.context["rows"])
     assert first != second != third
+
+
+def test_a_longer_series_books_only_the_new_dates(cast, sign_in):
+    client = sign_in(cast.organiser)
+    typed = {"which": "3", "weekday": "1", "each": MONTH, "start": "1:30pm", "end": "3pm", "host": "turns"}
+    for until in (date(2027, 1, 31), date(2027, 3, 31)):
+        checked = submit(client, "meetings:book_series", cast.cluster.slug, **typed, **day_in("until", until))
+        confirm(client, checked)
+
+    assert "Left out. Tuesday 19 January: the group already meets at that time" in words(checked)
+    assert [each.starts_at.month for each in Meeting.objects.order_by("starts_at")] == [12, 1, 2, 3]
+
+
+def test_a_school_that_is_proposed_to_close_takes_no_turn_afterwards(cast, sign_in):
+    School.objects.filter(pk=cast.moss_bank.pk).update(status="closing", closes_on=date(2026, 12, 31))
+    client = sign_in(cast.organiser)
+    typed = {"each": MONTH, "start": "1:30pm", "end": "3pm", "host": "turns", **day_in("until", date(2027, 4, 30))}
+
+    confirm(client, submit(client, "meetings:book_series", cast.cluster.slug, **typed))
+
+    assert {each.host_school for each in Meeting.objects.filter(starts_at__year=2027)} == {cast.brook_lane}
 
 
 def shown(client, group, **typed):
@@ -238,7 +260,8 @@ def test_a_school_that_is_leaving_takes_no_turn_afterwards(cast, sign_in):
     confirm(client, shown)
     assert Meeting.objects.count() == 5
     assert not Meeting.objects.filter(host_school=cast.moss_bank, starts_at__year=2027)
-    always = submit(client, "meetings:book_series", cast.cluster.slug, **typed | {"host": str(cast.moss_bank.pk)})
+    typed |= {"start": "2pm", "host": str(cast.moss_bank.pk)}
+    always = submit(client, "meetings:book_series", cast.cluster.slug, **typed)
     assert "Moss Bank Primary School will have left the group by" in words(always)
 
 
