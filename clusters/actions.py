@@ -10,6 +10,7 @@ from django.utils import timezone
 from django.utils.text import slugify
 
 from clusters import emails, history, leaving, members
+from clusters.grants import actions as grants
 from clusters.models import Group, LocalAuthority, Membership, School, SchoolInvitation, Succession
 from clusters.periods import TIME_TO_ACCEPT
 from clusters.permissions.roles import roles_of
@@ -105,6 +106,8 @@ def change(group, *, seen, by):
         outbox.tell(f"{by} {news}", to=members.who_is_told(group), about=group, by=by)
     if set(stored.seats) - set(group.seats):
         _tell_who_has_no_seat(group, stored, by=by)
+    if stored.matched_cluster_id not in (None, group.matched_cluster_id):
+        grants.end_between(group, stored.matched_cluster, by=by)
     if group.matched_cluster and group.state != Group.State.PROPOSED:
         requests.answer_with(group, by=by)
     return group

@@ -350,6 +350,7 @@ def reopen_group(request, group):
         warnings=[f"{elsewhere} will be in two clusters, until you change that."] if elsewhere else [],
         happens=[
             "Its schools and organisers rejoin straight away",
+            "Anyone who was given access, such as an auditor, can read it again until their last day",
             "Meetings, courses and events that were cancelled when it closed stay cancelled",
             "Contracts are invoiced again for their current year, but not for a year that ended meanwhile",
         ],

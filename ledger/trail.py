@@ -1,8 +1,12 @@
 """From a decision to its last payment: all that was ever done about a shared invoice, for auditors."""
 
+from bisect import insort
+
+from django.db.models import F
+
 from clusters.models import HistoryLine
 from common import dates
-from ledger.models import SharedInvoice
+from ledger.models import Recharge, SharedInvoice
 from outbox.models import label_of
 
 HEADER = ["When", "Who", "What", "Number"]
@@ -19,7 +23,19 @@ def trail(invoice):
         meeting = decision.meeting
         steps.append((meeting.starts_at, str(meeting.group), f"decided: {decision}", original.number))
     lines = HistoryLine.objects.filter(about__in=numbers).select_related("actor").order_by("pk")
-    return steps + [(line.at, _who(line), line.text, numbers[line.about]) for line in lines]
+    steps += [(line.at, _who(line), line.text, numbers[line.about]) for line in lines]
+    for step in _carried_over(original):
+        insort(steps, step, key=lambda step: step[0])
+    return steps
+
+
+def _carried_over(invoice):
+    """A step for each small amount that is paid with a later recharge, whose own history has the payment."""
+    small = Recharge.objects.with_changes(invoice).filter(included_in__gt=F("pk"))
+    creditors = ("creditor_school", "creditor_fund", "included_in__creditor_school", "included_in__creditor_fund")
+    for each in small.select_related("invoice", "included_in__invoice", *creditors).order_by("pk"):
+        text = f"included what was left of recharge {each.reference} in recharge {each.included_in.reference}"
+        yield each.included_in.invoice.issued_at, "The portal", text, each.invoice.number
 
 
 def _who(line):

@@ -32,6 +32,7 @@ def give(grant, *, email="", name="", by):
     constraints.save(grant)
     until = f", until {dates.day(grant.last_day)}" if grant.ends_on else ""
     history.record(f"let {_in_history(grant)} read {grant.subject}{until}", by=by, group=group, about=grant)
+    emails.given_by_colleague(grant, by=by)
     if grant.to_group:
         emails.given_to_group(grant, _readers(grant), by=by)
     else:
@@ -64,6 +65,13 @@ def end(grant, *, by):
     _withdraw_links(grant)
     history.record(f"stopped {_in_history(grant)} reading {grant.subject}", by=by, group=grant.group, about=grant)
     emails.ended(grant, _readers(grant), by=by)
+
+
+def end_between(group, other, *, by):
+    """Stop what two groups that are no longer matched let each other read."""
+    both = [group, other]
+    for grant in Grant.objects.not_ended().filter(group__in=both, to_group__in=both).order_by("pk"):
+        end(grant, by=by)
 
 
 def _readers(grant):

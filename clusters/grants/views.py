@@ -72,7 +72,7 @@ def end_grant(request, grant):
         lead=f"They were given access to {grant.subject}. {grant.why_paused}" if grant.why_paused else reads,
         happens=[
             "It’s removed from their pages and their calendar straight away",
-            "They keep the copies they have saved",
+            "They keep the copies they have saved, and anything they can read in another role",
             "They will be told that you stopped it",
         ],
         button="Stop it",

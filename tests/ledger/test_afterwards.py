@@ -447,3 +447,12 @@ def test_the_trail_says_what_was_backdated_and_that_only_a_correction_was_cancel
 
     assert f"issued the recharges for “{invoice}”, posted on Friday 20 November 2026" in shown
     assert f"cancelled a correction of “{invoice}”: Wrong" in shown
+
+
+def test_the_trail_says_with_which_recharge_a_small_amount_is_paid(seven, sign_in):
+    small_amounts_wait(seven)
+    small, large = (for_one_school(seven, pence).recharges.get() for pence in (100, 10_000))
+
+    shown = words(sign_in(seven.organiser).get(reverse("ledger:trail", args=[small.invoice_id])))
+
+    assert f"included what was left of recharge {small.reference} in recharge {large.reference}" in shown

@@ -18,7 +18,7 @@ from clusters.permissions.table import Permission
 from outbox.models import Email, News
 from outbox.rendering import text_of
 from tests import factories
-from tests.pages import queries, send, text, words
+from tests.pages import press, queries, send, text, words
 from tests.together import at_once
 
 
@@ -260,3 +260,28 @@ def test_a_person_whose_access_is_stopped_hears_of_it_without_a_summary(cast, gi
     actions.end(give(email=cast.outsider.email, name="A visitor"), by=cast.organiser)
 
     assert News.objects.get(reader=cast.outsider).must_act
+
+
+def test_the_chair_hears_that_an_organiser_let_someone_in(cast, give, news_to):
+    chair = cast.of_cluster.chair
+
+    give(email="private@home.example", name="Council auditor")
+
+    assert news_to(chair) == [f"North cluster: {cast.organiser} let someone from outside the group read its papers"]
+    assert news_to(cast.organiser) == []
+
+
+def test_governors_who_are_matched_to_another_cluster_stop_reading(cast, give, sign_in, news_to):
+    give()
+    officer, other = sign_in(cast.officer), factories.cluster("South cluster")
+
+    press(officer, officer.get(reverse("clusters:edit_group", args=[cast.governors.slug])), matched_cluster=other.pk)
+
+    assert not may_view_meetings(cast.governor, cast.cluster)
+    assert "North governors can no longer read the papers of North cluster" in news_to(cast.governor)[-1]
+
+
+def test_an_auditor_finds_the_contracts_from_the_accounts(cast, sign_in):
+    accounts = sign_in(cast.of_partnership.auditor).get(reverse("ledger:accounts", args=[cast.partnership.slug]))
+
+    assert reverse("resources:contracts", args=[cast.partnership.slug]) in text(accounts)

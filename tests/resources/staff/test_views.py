@@ -494,3 +494,14 @@ def test_a_school_that_declined_is_offered_to_agree_after_all(cast, therapist, a
     pages = [text(sign_in(reader).get(therapist.get_absolute_url())) for reader in (cast.sbm, cast.lender)]
 
     assert ["Agree for Moss Bank after all" in page for page in pages] == [True, False]
+
+
+def test_leave_to_read_papers_does_not_show_a_former_member_the_timetable(cast, add, therapist, sign_in):
+    head = cast.third
+    add(cast.ferndale, weekday=0)
+    actions.decline(actions.ask(therapist, by=cast.lender).schools.get(school=cast.ferndale), by=head)
+    school_leaves(cast.ferndale, cast.cluster, by=head)
+    add(cast.moss_bank, weekday=4)
+    cast.cluster.grants.create(what="papers", to_person=head, granted_by=cast.organiser)
+
+    assert "Friday" not in words(sign_in(head).get(page("shared_person", therapist)))
