@@ -1,7 +1,5 @@
 """What waits for someone of the money that their groups award. Nobody else is asked about."""
 
-from itertools import groupby
-
 from django.urls import reverse
 
 from clusters.permissions.roles import roles_of
@@ -12,7 +10,6 @@ from common.todo import AT_MOST, ToDo, soonest
 from common.wording import count
 from funding.models import Budget, FundingRequest, Instalment, PanelMember, Round
 from funding.panel.seats import why_not_answered_by
-from ledger.models import Recharge
 from ledger.parties import former_schools_of, works_at
 
 
@@ -21,7 +18,7 @@ def waiting_for(user):
     if not roles_of(user).awarding:
         return []
     disagreements = _to_answer(user, FundingRequest.objects.filter(budget__group__in=_run_by(user)))
-    payments = [*_to_move(user), *_to_pay(user), *_to_record(user)]
+    payments = [*_to_move(user), *_to_pay(user)]
     return soonest([*_panels(user), *_own(user), *disagreements, *_to_plan(user), *payments])
 
 
@@ -114,16 +111,3 @@ def _to_pay(user):
         verb, button = ("Ask a colleague to pay", "Open") if is_own else ("Pay", "Pay")
         url = reverse("funding:pay", args=[budget.pk])
         yield ToDo(f"{verb} {pounds(budget.due_pence)} to schools", str(budget), button, url, about=budget.group)
-
-
-def _to_record(user):
-    """What the funds of those groups are to pay, and nobody has recorded as paid."""
-    groups = roles_of(user).places_with("group", MONEY_MANAGERS)
-    recharges = Recharge.objects.payable_by_funds_of(groups).unrecorded().due().order_by("due_on", "pk")
-    columns = ("left_pence", "to_confirm_pence", "due_on", "invoice__title", "invoice__group__name")
-    recharges = recharges.select_related("invoice__group").only(*columns, "invoice__group__slug")
-    for invoice, owed in groupby(recharges, key=lambda recharge: recharge.invoice):
-        owed = list(owed)
-        text = f"Record {pounds(sum(each.unrecorded_pence for each in owed))} once it has gone to the schools"
-        url = reverse("ledger:group_owed", args=[invoice.group.slug], query={"invoice": invoice.pk})
-        yield ToDo(text, str(invoice), "Record", url, owed[0].due_on, invoice.group)

@@ -136,6 +136,10 @@ def cancelled(invoice, mirror, shares, recharges, *, by):
     _send("cancelled", invoice, _by_school(shares, recharges), by=by, **said)
     if fund := invoice.into_fund if invoice.is_payout else invoice.from_fund:
         _fund_no_longer_pays(fund, invoice, recharges, by=by)
+    elif invoice.is_fee:
+        what = "a correction of " if invoice.corrects_id else ""
+        line = f"{by} cancelled {what}“{invoice}”, which changes what is in {invoice.into_fund}"
+        outbox.tell(line, to=people_with(MONEY_MANAGERS, on=invoice.group), about=invoice, by=by)
 
 
 def _nobody_pays_vat(invoice, recharges):

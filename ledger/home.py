@@ -1,6 +1,6 @@
 """What a person has to do about shared invoices: agree a share, issue recharges, record or confirm a payment."""
 
-from itertools import chain
+from itertools import chain, groupby
 
 from django.urls import reverse
 
@@ -32,6 +32,7 @@ def to_do_by_kind(user):
         return {}
     kinds = {
         "Pay what you owe": list(_to_pay(user)),
+        "Pay from a fund": list(_to_record(user)),
         "Agree your share": list(_to_agree(user)),
         "Confirm payments": list(_to_confirm(user)),
         "Recharge other schools": list(_to_issue(user)),
@@ -95,6 +96,19 @@ def _to_pay(user):
         detail = f"{name_of(recharge.payer)} owes it for {recharge.invoice}"
         url, pence = recharge.get_absolute_url(), recharge.unrecorded_pence
         yield ToDo(text, detail, "How to pay", url, recharge.due_on, recharge.payee, to_pay_pence=pence)
+
+
+def _to_record(user):
+    """What the funds that the person manages are to pay or refund, and nobody has recorded as paid."""
+    groups = roles_of(user).places_with("group", MONEY_MANAGERS)
+    recharges = Recharge.objects.payable_by_funds_of(groups).unrecorded().due().order_by("due_on", "pk")
+    columns = ("left_pence", "to_confirm_pence", "due_on", "invoice__title", "invoice__group__name")
+    recharges = recharges.select_related("invoice__group").only(*columns, "invoice__group__slug")
+    for invoice, owed in groupby(recharges, key=lambda recharge: recharge.invoice):
+        owed = list(owed)
+        text = f"Record {pounds(sum(each.unrecorded_pence for each in owed))} once it has gone to the schools"
+        url = reverse("ledger:group_owed", args=[invoice.group.slug], query={"invoice": invoice.pk})
+        yield ToDo(text, str(invoice), "Record", url, owed[0].due_on, invoice.group)
 
 
 def _late(user):

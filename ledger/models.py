@@ -338,6 +338,11 @@ class SharedInvoice(models.Model):
         return not (self.is_fee or self.corrects_id or self.about or self.group.is_closed)
 
     @property
+    def is_collected_fee(self):
+        """Whether schools pay it into a fund, and it doesn't correct or cancel another."""
+        return self.is_fee and self.net_pence > 0 and not (self.cancels_id or self.corrects_id)
+
+    @property
     def is_payout(self):
         """Whether a fund pays schools, rather than schools the fund."""
         return self.is_fee and self.net_pence < 0 and not (self.cancels_id or self.corrects_id)

@@ -97,7 +97,10 @@ def why_not_cancelled(invoice, recharges, *, by):
     if invoice.is_cancelled:
         return f"This has already been cancelled, by number {invoice.credit_note.number}."
     if SharedInvoice.objects.correcting(invoice).not_cancelled().exists():
-        return "Its shares were changed later. Cancel or withdraw those changes first, starting with the latest."
+        instead = " To refund all of it, you can correct it to £0 instead." if invoice.is_collected_fee else ""
+        return (
+            f"Its shares were changed later. Cancel or withdraw those changes first, starting with the latest.{instead}"
+        )
     if any(recharge.to_confirm_pence for recharge in recharges):
         return "A payment hasn’t been confirmed yet. Confirm or undo it first."
     others = [recharge for recharge in recharges if not _may_end(recharge, by)]

@@ -371,7 +371,7 @@ def cancel(request, invoice):
             request.POST or None, invoice=invoice, may_backdate=request.user.has_perm(Permission.INVOICE_ISSUE, invoice)
         ),
         lambda form: actions.cancel(invoice, **form.cleaned_data, by=request.user),
-        lead=CORRECT_INSTEAD if invoice.can_be_added_again and not refusal else "",
+        lead=CORRECT_INSTEAD if (invoice.can_be_added_again or invoice.is_collected_fee) and not refusal else "",
         warnings=[*paid, *(HAS_CLOSED.format(school) for school in closed)],
         told=told,
         refusal=refusal,

@@ -41,6 +41,8 @@ class CorrectionForm(SharesForm, ReasonForm):
         self.initial |= dict(zip(("net", "vat"), map(abs, totals_now(invoice)), strict=True))
         self.initial["seen"] = last_correction(invoice)
         self.fields["vat"].disabled = invoice.is_fee and not self.initial["vat"]
+        if invoice.is_collected_fee:  # all of it can be refunded, also where it can no longer be cancelled
+            self.fields["net"] = PoundsField(label="Cost without VAT", called="the cost without VAT", at_least=0)
         schools = members_and([*self.before, *source_of(invoice).schools], invoice.group)
         if self.chosen_split == Split.PUPILS:
             fill_in_pupils(schools)
@@ -75,6 +77,9 @@ class CorrectionForm(SharesForm, ReasonForm):
             is_left_out = not (row.now.takes_part or cleaned.get(row.takes_part.name))
             if is_left_out and cleaned.get(row.figure.name) and row.figure.name in self.changed_data:
                 self.add_error(row.figure.name, f"Tick {row.school}, or remove its figure")
+        if self.chosen_split == Split.EXACT and cleaned.get("net") == 0:
+            self.parts = dict.fromkeys(self.before, (0, 0))
+            return cleaned
         self.parts = self.chosen_parts()
         if self.chosen_split == Split.EXACT:
             self.parts = {school: self.sign * (net or 0) for school, net in self.parts.items()}

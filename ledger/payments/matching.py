@@ -104,7 +104,8 @@ def _why_again(line, recharge, payments, *, is_named, own):
     """Why `line` may be one of the `payments` of its amount over again; empty otherwise. Unless it `is_named` by the
     reference of `recharge`, that may have been for another one between the same two, or of another `own` school: a
     file doesn't say whose account it is."""
-    is_direction_known = (recharge.payer in own) != (recharge.payee in own)
+    has_fund = not (is_member(recharge.payer) and is_member(recharge.payee))
+    is_direction_known = has_fund or (recharge.payer in own) != (recharge.payee in own)
     for payment in payments:
         if is_direction_known and (payment.amount_pence < 0) != recharge.is_credit:
             continue  # a refund isn't the payment that it gives back
@@ -114,6 +115,12 @@ def _why_again(line, recharge, payments, *, is_named, own):
         if is_alike and -NEAR <= payment.paid_on - line.day <= latest:
             return f"The same amount is already recorded as paid on {dates.short_day(payment.paid_on)}"
     return ""
+
+
+def _other_side(recharge, own):
+    """Who a line for `recharge` would name. If none of the schools `own` is in it, the account may be a fund's."""
+    is_own_fund = not is_member(recharge.payer) and recharge.payee not in own
+    return recharge.payee if recharge.payer in own or is_own_fund else recharge.payer
 
 
 def _parties(recharge, own=()):
@@ -142,7 +149,7 @@ class _Open:
         self.own = own = set(own)
         self.left = {recharge: recharge.unrecorded_pence for recharge in recharges}
         self.by_code = {"".join(words_of(recharge.reference)): recharge for recharge in recharges}
-        self.others = {recharge: recharge.payee if recharge.payer in own else recharge.payer for recharge in recharges}
+        self.others = {recharge: _other_side(recharge, own) for recharge in recharges}
         self.names = {recharge: set(words_of(plain_name_of(other))) for recharge, other in self.others.items()}
         schools = {*neighbours, *filter(is_member, self.others.values())} - own  # one that owes may have left its group
         self.own_names = [set(words_of(school.plain_name)) for school in own]

@@ -107,10 +107,10 @@ def _how_to_move(journal):
 def where_to_pay(recharge):
     """The bank details for an invoice or its refund, or who to ask for them while something is left to pay."""
     is_to_pay = recharge.payable_pence > 0 and recharge.left_pence > 0
+    if recharge.left_pence < 0 and is_member(debtor := recharge.debtor) and not recharge.invoice.is_payout:
+        details = FinanceSettings.of_school(debtor).pay_to
+        return f"Pay the refund to {debtor}:\n{details}" if details else f"Ask {debtor} how to pay the refund."
     if is_member(creditor := recharge.creditor):
-        if recharge.left_pence < 0 and is_member(debtor := recharge.debtor):
-            details = FinanceSettings.of_school(debtor).pay_to
-            return f"Pay the refund to {debtor}:\n{details}" if details else f"Ask {debtor} how to pay the refund."
         if recharge.payable_pence < 0 and not recharge.left_pence:
             return ""
         return FinanceSettings.of_school(creditor).pay_to or (f"Ask {creditor} how to pay." if is_to_pay else "")

@@ -3,7 +3,7 @@
 from django.db.models import Q
 
 from clusters import members
-from clusters.models import School
+from clusters.models import Group, School
 from clusters.permissions.people import people_with
 from clusters.permissions.table import MONEY_MANAGERS
 from common.money import pounds
@@ -15,12 +15,14 @@ from outbox.models import label_of
 
 
 def late(recharges, *, by):
-    """The head teacher and business manager of each school that is to pay get one email about all of it."""
+    """The head teacher and business manager of each school that is to pay get one email about all of it. So do those
+    who manage a fund that is to pay."""
     people = members.budget_holders_by_school({each.payer for each in recharges if is_member(each.payer)})
     own = {}
-    for school, leaders in people:
+    funds = {each.payer for each in recharges if not is_member(each.payer)}
+    for payer, leaders in [*people, *((fund, people_with(MONEY_MANAGERS, on=fund.group)) for fund in funds)]:
         for person in leaders:
-            own.setdefault(person, []).extend(recharge for recharge in recharges if recharge.payer == school)
+            own.setdefault(person, []).extend(recharge for recharge in recharges if recharge.payer == payer)
     outbox.send(
         "ledger/recharges/emails/late",
         to=own,
@@ -29,6 +31,7 @@ def late(recharges, *, by):
         each=lambda person: {
             "recharges": own[person],
             "total": pounds(sum(recharge.unrecorded_pence for recharge in own[person])),
+            "fund": next((each.payer for each in own[person] if each.payer in funds), None),
         },
     )
     for school, leaders in people:
@@ -56,13 +59,16 @@ def group_pay_to_changed(terms, before, *, by):
 
 
 def school_pay_to_changed(settings, before, *, by):
-    """Its leaders hear of it, and the schools that have to pay it an invoice or a refund, or are asked to agree one."""
+    """Its leaders hear of it, and the schools that have to pay it an invoice or a refund, or are asked to agree one.
+    So do those who manage a fund that has to pay it."""
     owed = Recharge.objects.payable_to([settings.school]).filter(route=Recharge.Route.INVOICE)
     paid = PaidLine.objects.filter(school=settings.school).values("invoice")
     asked = SharedInvoice.objects.asked().any_of(Q(pk__in=paid), Q(corrects__in=paid))
     coming = [each for invoice in asked for each in new_recharges(invoice) if each.route == Recharge.Route.INVOICE]
     will_pay = [each.payer for each in coming if each.payee == settings.school and is_member(each.payer)]
-    to = members.budget_holders([settings.school, *will_pay])
+    to = list(members.budget_holders([settings.school, *will_pay]))
+    for group in Group.objects.filter(pk__in=owed.payable_by_funds().values("invoice__group")):
+        to += people_with(MONEY_MANAGERS, on=group)
     _pay_to_changed(settings.school, before, settings.pay_to, owed=owed, to=to, by=by)
 
 

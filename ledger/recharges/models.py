@@ -115,10 +115,14 @@ class RechargeQuerySet(ScopedQuerySet):
             Q(debtor_school__in=schools, left_pence__gt=0) | Q(creditor_school__in=schools, left_pence__lt=0)
         )
 
+    def payable_by_funds(self):
+        """What a fund is to pay, or to give back."""
+        return self.filter(
+            Q(debtor_fund__isnull=False, left_pence__gt=0) | Q(creditor_fund__isnull=False, left_pence__lt=0)
+        )
+
     def payable_by_funds_of(self, groups):
-        """What a fund of any of `groups` is to pay."""
-        pays = Q(debtor_fund__isnull=False, left_pence__gt=0) | Q(creditor_fund__isnull=False, left_pence__lt=0)
-        return self.filter(pays, invoice__group__in=groups)
+        return self.payable_by_funds().filter(invoice__group__in=groups)
 
     def paying_schools(self):
         """The ids of the schools that are to pay these, or to give something back."""

@@ -14,7 +14,8 @@ from django.utils.text import capfirst, slugify
 from clusters import members
 from clusters.models import Group, School
 from clusters.permissions.guard import requires
-from clusters.permissions.table import Permission
+from clusters.permissions.people import people_with
+from clusters.permissions.table import MONEY_MANAGERS, Permission
 from clusters.permissions.two_step import as_strict_as
 from common.exports import csv_response
 from common.guards import signed_in
@@ -157,7 +158,8 @@ def _may_record(user, recharges):
 def _remind(recharges, *, by):
     payers = {recharge.payer for recharge in recharges}
     led = members.with_budget_holders([payer for payer in payers if is_member(payer)])
-    if missed := sorted(str(payer) for payer in payers if not (is_member(payer) and payer.pk in led)):
+    managed = [payer for payer in payers if not is_member(payer) and people_with(MONEY_MANAGERS, on=payer.group)]
+    if missed := sorted(str(each) for each in payers if not (each.pk in led if is_member(each) else each in managed)):
         raise ValidationError(f"There’s nobody to email for {listed(missed)}. Please contact them.")
     return actions.remind(recharges, by=by)
 

@@ -1,4 +1,4 @@
-"""How people type a figure: "−0.20", "63.1%", "0.05 provisional", "not published", "suppressed"."""
+"""How people type a figure: "−0.20", "63.1%", "£1,250", "0.05 provisional", "not published", "suppressed"."""
 
 import re
 from decimal import Decimal
@@ -10,7 +10,7 @@ from common.wording import count
 from partnerships.measures.models import Figure
 
 NUMBER = re.compile(
-    r"(?P<value>[+-]?\d+(?:\.\d+)?)\s*%?\s*(?P<provisional>p|provisional|\(provisional\))?", re.IGNORECASE
+    r"(?P<value>[+-]?(?:\d+|\d*\.\d+))\s*%?\s*(?P<provisional>p|provisional|\(provisional\))?", re.IGNORECASE
 )
 WITHOUT_VALUE = {
     "not published": Figure.Status.NOT_PUBLISHED,
@@ -33,7 +33,7 @@ def read(text, *, decimals, called="The figure"):
         return None
     if text in WITHOUT_VALUE:
         return Figure(status=WITHOUT_VALUE[text])
-    found = NUMBER.fullmatch(THOUSANDS.sub("", text.replace("−", "-").replace("–", "-")))
+    found = NUMBER.fullmatch(THOUSANDS.sub("", text.replace("−", "-").replace("–", "-").replace("£", "", 1)))
     if not found or abs(Decimal(found["value"])) >= LARGEST:
         raise ValidationError(f"{called} must be a number, “not published” or “suppressed”")
     value = Decimal(found["value"])

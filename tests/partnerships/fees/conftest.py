@@ -3,10 +3,16 @@
 from datetime import date
 
 import pytest
+from django.urls import reverse
+from django.utils import timezone
 
+from ledger import actions as ledger
+from ledger.models import Agreement
+from ledger.shares.table import key_of
 from partnerships.fees import actions
 from partnerships.models import FeeScheme
 from tests import factories
+from tests.pages import press
 
 
 @pytest.fixture
@@ -33,3 +39,25 @@ def collect(cast, scheme):
         return actions.collect(cast.partnership, year=year, decision=decision, seen_pence=seen_pence, by=cast.lead)
 
     return collected
+
+
+@pytest.fixture
+def issue(cast):
+    def issued(invoice):
+        for share in invoice.shares.needing_agreement().unanswered():
+            Agreement.objects.create(share=share, agreed_at=timezone.now(), given_by=cast.member)
+        return ledger.issue(invoice, by=cast.lead)
+
+    return issued
+
+
+@pytest.fixture
+def correct(cast, lead, issue):
+    """Lower Brook Lane's part of an issued fee by £100, and return the issued correction."""
+
+    def corrected(fee, **more):
+        typed = {"reason": "Fewer pupils", "net": "355", f"figure_{key_of(cast.brook_lane)}": "100", **more}
+        press(lead, press(lead, lead.get(reverse("ledger:correct", args=[fee.pk])), **typed))
+        return issue(fee.corrections.get())
+
+    return corrected

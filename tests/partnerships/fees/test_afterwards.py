@@ -2,12 +2,10 @@
 
 from datetime import timedelta
 
-import pytest
 from django.utils import timezone
 
 from ledger import actions as ledger
 from ledger.corrections import actions as corrections
-from ledger.models import Agreement
 from ledger.payments import actions as payments
 from ledger.shares.table import key_of
 from partnerships.models import FeeScheme
@@ -16,28 +14,6 @@ from tests.closing import converts
 from tests.pages import pages_in, press, text, words
 
 at = pages_in("ledger")
-
-
-@pytest.fixture
-def issue(cast):
-    def issued(invoice):
-        for share in invoice.shares.needing_agreement().unanswered():
-            Agreement.objects.create(share=share, agreed_at=timezone.now(), given_by=cast.member)
-        return ledger.issue(invoice, by=cast.lead)
-
-    return issued
-
-
-@pytest.fixture
-def correct(cast, lead, issue):
-    """Lower Brook Lane's part of an issued fee by £100, and return the issued correction."""
-
-    def corrected(fee, **more):
-        typed = {"reason": "Fewer pupils", "net": "355", f"figure_{key_of(cast.brook_lane)}": "100", **more}
-        press(lead, press(lead, lead.get(at("correct", fee)), **typed))
-        return issue(fee.corrections.get())
-
-    return corrected
 
 
 def test_a_change_adds_no_vat_to_a_fee(collect, lead):

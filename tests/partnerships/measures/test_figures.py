@@ -17,6 +17,8 @@ from partnerships.models import Figure, Measure
         ("−0.20", "published", "-0.20"),
         ("0", "published", "0"),
         (" 63.1% ", "published", "63.1"),
+        ("-£1,250.50", "published", "-1250.50"),
+        (".5", "published", "0.5"),
         ("1,204", "published", "1204"),
         ("0.05 provisional", "provisional", "0.05"),
         ("63.1% (provisional)", "provisional", "63.1"),
