@@ -108,9 +108,10 @@ def school_closed(membership, *, by):
 
 def link_awaited(membership, *, by):
     """Those who organise the group and who lead the school hear why its membership ends though another follows it."""
-    if not membership.group.is_closed:
-        to = {*members.organisers(membership.group), *members.leaders_of(membership.school)}
-        outbox.tell(_until_confirmed(membership.school), to=to, about=membership.group, by=by)
+    group, school = membership.group, membership.school
+    if not group.is_closed and group.authority_id == school.authority_id:  # another council's group must invite it
+        to = {*members.organisers(group), *members.leaders_of(school)}
+        outbox.tell(_until_confirmed(school), to=to, about=group, by=by)
 
 
 def take_back_link_awaited(school):

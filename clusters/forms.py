@@ -65,7 +65,8 @@ class GroupForm(SharedForm, forms.ModelForm):
         if "matched_cluster" in self.fields:
             self.fields["matched_cluster"].queryset = others.clusters()
             self.fields["matched_cluster"].empty_label = "No cluster"
-            hint = "Changing it moves no school. Add and remove schools on the group’s page"
+            hint = "Changing it moves no school. Add and remove schools on the group’s page. "
+            hint += "Any access between it and its old cluster ends"
             self.fields["matched_cluster"].help_text = hint if group.pk else ""
         if not for_officer:
             for name in self.OFFICERS_ONLY:

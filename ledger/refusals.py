@@ -3,7 +3,7 @@
 from clusters import members
 from clusters.models import Succession
 from common import wording
-from ledger.models import Fund, Recharge, SharedInvoice
+from ledger.models import Fund, Recharge, Share, SharedInvoice
 from ledger.parties import (
     is_deserted,
     is_member,
@@ -97,7 +97,8 @@ def why_not_cancelled(invoice, recharges, *, by):
     if invoice.is_cancelled:
         return f"This has already been cancelled, by number {invoice.credit_note.number}."
     if SharedInvoice.objects.correcting(invoice).not_cancelled().exists():
-        instead = " To refund all of it, you can correct it to £0 instead." if invoice.is_collected_fee else ""
+        can_be_nil = invoice.is_collected_fee and not invoice.corrections.open() and _net_now(invoice)
+        instead = " To refund all of it, you can correct it to £0 instead." if can_be_nil else ""
         return (
             f"Its shares were changed later. Cancel or withdraw those changes first, starting with the latest.{instead}"
         )
@@ -122,6 +123,10 @@ def why_not_cancelled(invoice, recharges, *, by):
     if let_off and all(works_at(school, by) for school in let_off):
         return f"{you_work_at(let_off[0], by)}, which pays this. Ask an organiser at another school, or invite one."
     return ""
+
+
+def _net_now(invoice):
+    return sum(Share.objects.with_corrections(invoice).values_list("net_pence", flat=True))
 
 
 def _who_returns_it(paid, by):

@@ -283,7 +283,7 @@ def invite_newcomers(meeting):
         by = meeting.booked_by if takes_part(meeting.booked_by, meeting) else None
         together = list(meeting.series.meetings.open().unchanged()) if meeting.is_unchanged_in_series else []
         posts = {school: invited.posts[school] for user in newcomers for school in invited.schools_of.get(user.pk, [])}
-        _keep_answers_of_former_schools(together or [meeting], invited.posts)
+        _keep_answers_of_former_schools(together or [meeting], posts, in_group=invited.posts)
         _forget_apologies_of_leavers(together or [meeting], posts)
         if len(together) > 1:
             series_emails.invitation(meeting.series, together, to=newcomers, by=by)
@@ -294,10 +294,10 @@ def invite_newcomers(meeting):
         _record(text, meeting, by=None)
 
 
-def _keep_answers_of_former_schools(meetings, schools):
-    """Give those of `schools` that haven't answered what they said before they converted. After a merger, "coming"
-    counts."""
-    former = list(Answer.objects.to(meetings).up_to_date().exclude(school__in=schools))
+def _keep_answers_of_former_schools(meetings, schools, *, in_group):
+    """Give those of `schools` that haven't answered what they said before they converted, as schools that are no
+    longer `in_group`. After a merger, "coming" counts."""
+    former = list(Answer.objects.to(meetings).up_to_date().exclude(school__in=in_group))
     became, ids = Succession.objects.became([each.school_id for each in former]), {school.pk for school in schools}
     kept = [each for each in former if became.get(each.school_id) in ids]
     for each in kept:

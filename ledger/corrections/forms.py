@@ -77,7 +77,7 @@ class CorrectionForm(SharesForm, ReasonForm):
             is_left_out = not (row.now.takes_part or cleaned.get(row.takes_part.name))
             if is_left_out and cleaned.get(row.figure.name) and row.figure.name in self.changed_data:
                 self.add_error(row.figure.name, f"Tick {row.school}, or remove its figure")
-        if self.chosen_split == Split.EXACT and cleaned.get("net") == 0:
+        if self.chosen_split == Split.EXACT and cleaned.get("net") == 0 and self.initial["net"]:  # all is refunded
             self.parts = dict.fromkeys(self.before, (0, 0))
             return cleaned
         self.parts = self.chosen_parts()

@@ -191,6 +191,8 @@ class _Open:
                 return "It may only name your own school"
             if len(self.names[recharge]) > 1 and len(self.names[recharge] & words) == 1:
                 return "Only the amount and one word of the name match"
+            if self.own and not is_member(recharge.payer) and recharge.payee not in self.own:
+                return "The fund owes this, but the payment may be your school’s own"
             if not {recharge.payer, recharge.payee} & self.own and is_member(recharge.payer):
                 if line.pence < 0:
                     return "Money went out, but this school is to pay"

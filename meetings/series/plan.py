@@ -43,13 +43,15 @@ class Plan:
             self.notes += clashes.about_the_time(self.meetings[0].starts_at)
         self.notes += clashes.of_series(self.meetings, schools)
         self.notes += [
-            f"{meeting.host_school} will have left the group by {dates.near_day(day)}."
+            f"{meeting.host_school} {why} {dates.near_day(day)}."
             for day, meeting in zip(days, self.meetings, strict=True)
-            if meeting.host_school and self._has_left(meeting.host_school, day)
+            if meeting.host_school and (why := self._why_gone(meeting.host_school, day))
         ]
 
-    def _has_left(self, school, day):
-        return self.leave_on.get(school.pk, date.max) <= day
+    def _why_gone(self, school, day):
+        if self.leave_on.get(school.pk, date.max) <= day:
+            return "will have left the group by"
+        return "is due to close before" if (school.closes_on or date.max) < day else ""
 
     def _host_on(self, day, schools):
         """Whose turn it is: of the schools that are open, haven't left and aren't due to close, the one that hosted
@@ -57,7 +59,7 @@ class Plan:
         if self.typed["host"] != TURNS:
             return schools.get(self.typed["host"])
         is_open = [school for school in schools.values() if day not in self.closed[school.pk]]
-        gone = [each for each in is_open if self._has_left(each, day) or (each.closes_on or date.max) < day]
+        gone = [each for each in is_open if self._why_gone(each, day)]
         host = min(is_open, key=lambda each: (each in gone, each.is_partner, self.hosted.get(each.pk, 0)))
         self.hosted[host.pk] = max(self.hosted.values(), default=0) + 1  # last in line
         return host

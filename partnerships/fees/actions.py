@@ -121,9 +121,11 @@ def _awaited_academies(closed):
 
 
 def not_charged(fee):
-    """Today's members that joined after `fee` was collected and have no share in it, even under an old name."""
+    """Today's members that joined since the day on which `fee` was collected and have no share in it, even under an
+    old name. Without those that leave before its year begins."""
     later = fee.group.memberships.current().filter(starts_on__gte=timezone.localdate(fee.collected_at))
-    joined = [each.school for each in later.with_members() if fee.applies_to(each.school)]
+    staying = later.exclude(ends_on__lte=date(fee.year, 9, 1)).with_members()
+    joined = [each.school for each in staying if fee.applies_to(each.school)]
     if not joined:
         return []
     charged = set(Share.objects.with_corrections(fee.invoice).values_list("school", flat=True))

@@ -23,7 +23,7 @@ def fee(request, partnership):
     """What members pay, and the years for which it was collected."""
     scheme, fees = FeeScheme.objects.of_partnership(partnership), list(partnership.fees.for_listing().with_totals())
     with_status(fee.invoice for fee in fees)
-    running = [fee for fee in fees if fee.year >= year_of() and not fee.is_cancelled]
+    running = [fee for fee in fees if fee.year >= year_of() and fee.total_pence and not fee.is_cancelled]
     uncharged = [(fee, listed(map(str, joined))) for fee in running if (joined := actions.not_charged(fee))]
     context = {"partnership": partnership, "scheme": scheme, "fees": fees, "uncharged": uncharged}
     return render(request, "partnerships/fees/detail.html", context)

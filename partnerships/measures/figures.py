@@ -33,7 +33,8 @@ def read(text, *, decimals, called="The figure"):
         return None
     if text in WITHOUT_VALUE:
         return Figure(status=WITHOUT_VALUE[text])
-    found = NUMBER.fullmatch(THOUSANDS.sub("", text.replace("−", "-").replace("–", "-").replace("£", "", 1)))
+    text = text.replace("−", "-").replace("–", "-").replace("-£", "-").removeprefix("£")
+    found = NUMBER.fullmatch(THOUSANDS.sub("", text))
     if not found or abs(Decimal(found["value"])) >= LARGEST:
         raise ValidationError(f"{called} must be a number, “not published” or “suppressed”")
     value = Decimal(found["value"])

@@ -197,3 +197,18 @@ def test_a_head_teacher_is_invited_once_a_late_link_is_confirmed(cast, draft, co
 
     assert [meeting.title in email.subject for email in emails_to(head)] == [True]
     assert "If the group has met since, mark in the minutes whether it came" in news_to(cast.organiser)[-1]
+
+
+def test_a_former_head_teachers_apology_does_not_come_back_when_another_school_joins(cast, draft, convert, now):
+    meeting = schedule(draft(), by=cast.organiser)
+    answers.answer(meeting, cast.moss_bank, choice="cant_come", by=cast.member)
+    academy, other = convert(cast.moss_bank, moves_people=False), factories.school()
+    now.move_to("2027-01-04T09:00Z")
+    factories.post(factories.person(), academy, job="head", starts_on="2027-01-01", accepted_at=timezone.now())
+    invite_newcomers()
+    factories.membership(cast.cluster, other, starts_on="2027-01-04")
+    factories.post(factories.person(), other, job="head")
+
+    invite_newcomers()
+
+    assert not meeting.answers.filter(school=academy).exists()

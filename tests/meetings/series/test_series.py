@@ -9,10 +9,12 @@ from icalendar import Calendar
 from clusters.models import School
 from meetings import actions
 from meetings.models import Meeting, Term
+from meetings.series.actions import book
 from meetings.series.pattern import HALF_TERM, MONTH, Pattern
 from tests import factories
 from tests.meetings.changing import move
 from tests.pages import confirm, day_in, press, submit, text, words
+from tests.together import at_once
 
 TERMS = [
     (date(2026, 10, 31), date(2026, 12, 18)),
@@ -153,6 +155,17 @@ def test_a_school_that_is_proposed_to_close_takes_no_turn_afterwards(cast, sign_
     confirm(client, submit(client, "meetings:book_series", cast.cluster.slug, **typed))
 
     assert {each.host_school for each in Meeting.objects.filter(starts_at__year=2027)} == {cast.brook_lane}
+    always = shown(client, cast.cluster, host=str(cast.moss_bank.pk))
+    assert "Moss Bank Primary School is due to close before Tuesday 19 January." in always
+
+
+@pytest.mark.django_db(transaction=True)
+def test_two_people_who_book_the_same_series_at_once_book_it_once(cast, draft):
+    people = [cast.organiser, cast.of_cluster.chair]
+
+    at_once(*[lambda by=by: book([draft()], pattern="Monthly", by=by) for by in people])
+
+    assert Meeting.objects.count() == 1
 
 
 def shown(client, group, **typed):

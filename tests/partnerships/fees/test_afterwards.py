@@ -75,7 +75,7 @@ def test_the_lead_sees_who_joined_later_until_they_are_charged(cast, collect, le
     factories.membership(cast.partnership, cast.ferndale, starts_on=timezone.localdate())
 
     said = words(lead.get(page("fee")))
-    assert f"collected before {cast.ferndale} joined, so they haven’t been charged. To charge them, correct" in said
+    assert f"haven’t been charged: {cast.ferndale}. To charge them, correct" in said
 
     key = key_of(cast.ferndale)
     correct(fee, net="505", **{f"takes_{key}": "on", f"figure_{key}": "150"})
@@ -86,5 +86,12 @@ def test_a_member_without_a_rate_is_not_missed(cast, scheme, collect, lead, page
     FeeScheme.objects.update(partner_pence=0)
     collect()
     factories.membership(cast.partnership, factories.partner("The diocese"), starts_on=timezone.localdate())
+
+    assert "been charged" not in words(lead.get(page("fee")))
+
+
+def test_a_member_that_leaves_before_the_year_of_a_fee_is_not_missed(cast, collect, lead, page):
+    collect(2027)
+    factories.membership(cast.partnership, cast.ferndale, starts_on=timezone.localdate(), ends_on="2027-04-01")
 
     assert "been charged" not in words(lead.get(page("fee")))

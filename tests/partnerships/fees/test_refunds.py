@@ -11,6 +11,8 @@ from ledger.models import FinanceSettings, Payment, Recharge
 from ledger.payments import actions as payments
 from ledger.payments.bank_file import BankLine
 from ledger.payments.matching import match
+from ledger.shares.table import key_of
+from tests import factories
 from tests.pages import pages_in, press, send, words
 from tests.present import now
 
@@ -88,7 +90,7 @@ def test_a_fee_that_can_no_longer_be_cancelled_is_corrected_to_nothing(cast, fee
     assert fee.into_fund.balance() == 0
     assert [(each.payee, each.left) for each in Recharge.objects.unpaid()] == [(cast.brook_lane, "£100.00")]
     assert "since corrected to £0.00" in words(lead.get(fee.get_absolute_url()))
-    assert "Counted at once, even if the money hasn’t gone yet" in words(lead.get(at("fund", fee.into_fund)))
+    assert "Counted at once, even if refunds are still to be paid" in words(lead.get(at("fund", fee.into_fund)))
 
 
 def test_the_lead_hears_that_a_school_gave_up_its_refund(cast, refund, news_to):
@@ -99,3 +101,27 @@ def test_the_lead_hears_that_a_school_gave_up_its_refund(cast, refund, news_to):
 
 def test_cancelling_a_fee_suggests_correcting_it(fee, lead):
     assert "can correct it" in words(lead.get(at("cancel", fee)))
+
+
+def test_a_line_that_may_be_of_a_schools_own_account_is_not_ticked_as_a_refund(cast, refund):
+    line = BankLine(timezone.localdate(), -10_000, "Minibus", f"{cast.brook_lane} minibus")
+
+    [found] = match([line], [Recharge.objects.for_paying().get(pk=refund.pk)], own=[cast.moss_bank])
+
+    assert found.doubt == "The fund owes this, but the payment may be your school’s own"
+
+
+def test_a_fee_of_nothing_is_missed_by_nobody_and_its_figures_must_add_up_again(cast, fee, lead, page, issue):
+    press(lead, press(lead, lead.get(at("correct", fee)), reason="The year is off", net="0"))
+    assert "to £0" not in words(lead.get(at("cancel", fee)))
+    issue(fee.corrections.get())
+    factories.membership(cast.partnership, cast.ferndale, starts_on=timezone.localdate())
+    key = key_of(cast.brook_lane)
+
+    again = press(
+        lead, lead.get(at("correct", fee)), reason="On again", **{f"takes_{key}": "on", f"figure_{key}": "50"}
+    )
+
+    assert "The amounts must add up" in words(again)
+    assert "to £0" not in words(lead.get(at("cancel", fee)))
+    assert "been charged" not in words(lead.get(page("fee")))

@@ -39,7 +39,7 @@ def test_an_empty_box_is_no_figure():
     assert figures.read("  ", decimals=2) is None
 
 
-@pytest.mark.parametrize("text", ["about 3", "0.205", "1e5", "NaN", "--1", "-", "0.05 maybe", "9" * 12])
+@pytest.mark.parametrize("text", ["about 3", "1£2", "0.205", "1e5", "NaN", "--1", "-", "0.05 maybe", "9" * 12])
 def test_what_is_no_figure_is_refused(text):
     with pytest.raises(ValidationError, match="The figure must"):
         figures.read(text, decimals=2)
