@@ -63,14 +63,14 @@ def _to_agree(user):
 
 
 def _to_issue(user):
-    """Questions of schools where the person doesn't work, and the shared invoices that every school agreed, or should
+    """Questions that others have asked, and the shared invoices that every school agreed, or should
     have answered by now."""
     invoices = (
         SharedInvoice.objects.where(user, may=Permission.INVOICE_ISSUE).asked().with_replies().select_related("group")
     )
     invoices = list(invoices.only("title", "answer_by", "group__name").order_by("answer_by", "pk"))
     if asking := [invoice for invoice in invoices if invoice.has_question]:
-        shares = Share.objects.with_question().filter(invoice__in=asking).exclude(school__in=roles_of(user).jobs)
+        shares = Share.objects.with_question().filter(invoice__in=asking).exclude(agreement__given_by=user)
         for share in shares.for_listing().only(*OF_INVOICE, *school_names("school"))[:AT_MOST]:
             text, invoice = f"{share.school.short_name} has a question", share.invoice
             yield ToDo(text, str(invoice), "Read it", invoice.get_absolute_url(), invoice.answer_by, share.school)
@@ -107,7 +107,7 @@ def _to_record(user):
     for invoice, owed in groupby(recharges, key=lambda recharge: recharge.invoice):
         owed = list(owed)
         text = f"Record {pounds(sum(each.unrecorded_pence for each in owed))} once it has gone to the schools"
-        url = reverse("ledger:group_owed", args=[invoice.group.slug], query={"invoice": invoice.pk})
+        url = reverse("ledger:group_owed", args=[invoice.group.slug], query={"invoice": invoice.pk, "payer": "fund"})
         yield ToDo(text, str(invoice), "Record", url, owed[0].due_on, invoice.group)
 
 

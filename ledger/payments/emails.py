@@ -28,7 +28,8 @@ def _managers_to_ask(payment):
 
 
 def _nobody_can(payment):
-    needed = f"the group needs someone else who manages its money and doesn’t work at {payment.payer}"
+    needed = "the group needs someone else who manages its money"
+    needed += f" and doesn’t work at {payment.payer}" if is_member(payment.payer) else ""
     return f"{payment.amount} from {payment.payer}, reference {payment.reference}, can’t be confirmed: {needed}"
 
 

@@ -17,6 +17,7 @@ from common.money import pounds
 from common.wording import count
 from ledger.parties import code_of, side_of
 from ledger.payment_terms.models import PaymentTerms
+from ledger.vat import is_maintained
 
 TO_INVOICE = ("invoice", "invoice__corrects", "invoice__cancels__corrects")
 PARTIES = ("debtor_school", "debtor_fund", "creditor_school", "creditor_fund")
@@ -331,8 +332,16 @@ class Recharge(models.Model):
         return ""
 
     @property
+    def is_from_fund_by_bank(self):
+        """Whether a fund pays its part to an academy or a partner, which no council's journal can reach."""
+        is_funds_part = bool(self.debtor_fund_id and self.creditor_school_id) and not self.is_credit
+        return is_funds_part and not is_maintained(self.creditor_school)
+
+    @property
     def how_it_is_paid(self):
         """Such as "Journal transfer (no VAT)" or "Invoice". Nobody sends an invoice for what a fund pays out."""
+        if self.is_from_fund_by_bank:
+            return "Bank transfer (no VAT)"
         if self.route == self.Route.JOURNAL:
             return self.get_route_display()
         if (self.invoice.cancels or self.invoice).is_payout:

@@ -101,7 +101,7 @@ def group_owed(request, group):
 
 def _tabs(request, tabs, recharges, url, own=(), group=None):
     """The chosen list. Its ticked recharges can be marked as paid, and late payers reminded. The address may tick all
-    on a page (?all=1), or those of one shared invoice (?invoice=17)."""
+    on a page (?all=1), those of one shared invoice (?invoice=17), or those of them that a fund pays (&payer=fund)."""
     if not tabs[0].number and len(tabs) > 1 and tabs[1].number and "show" not in request.GET:
         tabs.reverse()
     if request.GET.get("show") == "paid":
@@ -121,7 +121,10 @@ def _tabs(request, tabs, recharges, url, own=(), group=None):
             messages.warning(request, "Nothing was marked as paid. Fill that in again, then press “Mark as paid”.")
         return redirect(here)
     may_act, ticks_all = _may_record(request.user, page), request.GET.get("all") == str(page.number)
-    at_first = [str(row.pk) for row in may_act if ticks_all or row.invoice_id == invoice]
+    asked_for = [row for row in may_act if row.invoice_id == invoice]
+    if request.GET.get("payer") == "fund":
+        asked_for = [row for row in asked_for if not is_member(row.payer)]
+    at_first = [str(row.pk) for row in (may_act if ticks_all else asked_for)]
 
     def mark_as_paid(form):
         said = form.cleaned_data
@@ -158,7 +161,8 @@ def _may_record(user, recharges):
 def _remind(recharges, *, by):
     payers = {recharge.payer for recharge in recharges}
     led = members.with_budget_holders([payer for payer in payers if is_member(payer)])
-    managed = [payer for payer in payers if not is_member(payer) and people_with(MONEY_MANAGERS, on=payer.group)]
+    funds = [payer for payer in payers if not is_member(payer)]
+    managed = [fund for fund in funds if set(people_with(MONEY_MANAGERS, on=fund.group)) - {by}]
     if missed := sorted(str(each) for each in payers if not (each.pk in led if is_member(each) else each in managed)):
         raise ValidationError(f"There’s nobody to email for {listed(missed)}. Please contact them.")
     return actions.remind(recharges, by=by)
@@ -178,9 +182,10 @@ def recharge(request, recharge):
     """What is owed, how it is paid, and the payments so far."""
     rows = list(recharge.payments.select_related("recorded_by", "confirmed_by").order_by("pk"))
     to_pay_by = recharge.route if recharge.unrecorded_pence else None
+    is_by_bank = to_pay_by == Recharge.Route.INVOICE or (to_pay_by and recharge.is_from_fund_by_bank)
     context = {
         "recharge": recharge,
-        "where_to_pay": document.where_to_pay(recharge) if to_pay_by == Recharge.Route.INVOICE else "",
+        "where_to_pay": document.where_to_pay(recharge) if is_by_bank else "",
         "councils_differ": councils_differ(recharge) if to_pay_by == Recharge.Route.JOURNAL else "",
         "payments": rows,
         "to_confirm": payments.asked_to_confirm_for([recharge], request.user),

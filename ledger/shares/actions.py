@@ -29,6 +29,8 @@ def agree(share, *, by):
     share = _locked(share)
     if share.answer and share.answer.is_agreed:
         return share  # a second press
+    if share.answer and share.answer.queried_at:
+        emails.agreed_over_question(share, share.answer, by=by)
     _answer(share, agreed_at=timezone.now(), queried_at=None, reason="", **NO_REPLY, by=by)
     QuestionedInvoice.objects.filter(invoice=share.invoice, school=share.school).update(ends_at=timezone.now())
     _record(f"agreed {possessive(share.school)} share of “{share.invoice}”", share, by=by)

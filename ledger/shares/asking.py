@@ -15,7 +15,7 @@ from ledger.funds.models import Fund
 from ledger.models import Agreement, Share
 from ledger.parties import speaks_for, works_at
 from ledger.recharges.calculation import new_recharges
-from ledger.shares.emails import no_longer_agreed
+from ledger.shares.emails import agreed_over_question, no_longer_agreed
 from ledger.shares.models import ASKING, QuestionedInvoice, with_silence
 from ledger.vat import cost_of
 from meetings.terms import closures
@@ -128,6 +128,9 @@ def keep_answers(invoice, before, recharges_before, *, by):
         if share not in gone and share.school in questions and share.gross_pence != old.gross_pence:
             _reply_with_amount(old.answer, share, by=by)
     own = [share.school for share in again if speaks_for(share.school, by)]
+    for share in again:
+        if share.school in own and share.school in questions:
+            agreed_over_question(share, before[share.school].answer, by=by)
     QuestionedInvoice.objects.filter(invoice=invoice, school__in=own).update(ends_at=timezone.now())
     if again := agree_own(again, by=by):
         if reason := who_cannot_agree(shares, recharges):

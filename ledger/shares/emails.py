@@ -1,9 +1,14 @@
 """Who is told what a school answers about its share."""
 
+from django.utils import timezone
+
 from clusters import members
 from clusters.permissions.people import people_with
 from clusters.permissions.table import WHO_MAY, Permission
+from common.money import pounds
+from common.wording import possessive
 from ledger.emails import nobody_issues
+from ledger.vat import cost_of
 from outbox import actions as outbox
 
 ALL_AGREED = "Every school has agreed: the recharges can be issued"
@@ -22,6 +27,15 @@ def agreed(share, *, is_last, vat_is_new, by):
     outbox.tell(f"{share.school} agreed its share", to=to, about=share.invoice, by=by)
     if is_last:
         outbox.tell(VAT_IS_NEW if vat_is_new else ALL_AGREED, to=to, about=share.invoice, by=by)
+
+
+def agreed_over_question(share, question, *, by):
+    """Whoever asked `question` hears at once that a colleague has agreed `share`: the recharges may follow any minute."""
+    if question.given_by.has_perm(Permission.SHARE_AGREE, share):
+        line = (
+            f"{by} has agreed {possessive(share.school)} share of {pounds(cost_of(share))}, which you had asked about"
+        )
+        outbox.tell(line, to=[question.given_by], about=share.invoice, must_act=True, day=timezone.localdate(), by=by)
 
 
 def no_longer_agreed(invoice):

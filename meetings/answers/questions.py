@@ -124,8 +124,9 @@ def answers_to(meetings, members=None):
 def questions_for(person, answers):
     """A Question for each school for which `person` may answer. `answers` as `answers_to` gives them."""
     seats = roles_of(person).seats
+    is_one_of_several = len(set().union(*seats.values())) > 1
     return [
-        Question(meeting, school, person, schools, is_one_of_several=len(seats[meeting.group_id]) > 1)
+        Question(meeting, school, person, schools, is_one_of_several)
         for meeting, schools in answers.items()
         for school in schools
         if school.pk in seats.get(meeting.group_id, ())

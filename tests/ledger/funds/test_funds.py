@@ -2,19 +2,21 @@
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.urls import reverse
 
-from clusters.models import HistoryLine
+from clusters.models import HistoryLine, School
 from clusters.permissions.table import Job
-from ledger import actions
+from ledger import actions, home
 from ledger.corrections.actions import correct
 from ledger.funds.actions import enter
-from ledger.models import Fund, SharedInvoice
+from ledger.models import FinanceSettings, Fund, SharedInvoice
 from ledger.payments import actions as payments
 from ledger.shares.actions import agree
 from outbox.models import label_of
 from tests import factories
 from tests.ledger.pages import page
-from tests.pages import press, queries, words
+from tests.ledger.recharges.test_recharges import let_it_be_late
+from tests.pages import press, queries, send, words
 
 TAKEN_OUT = {"vat_pence": 0, "split": "exact"}
 
@@ -167,3 +169,44 @@ def test_what_a_fund_paid_of_a_cancelled_invoice_is_held_back(seven, news_to):
 
     assert fund.unpromised() == 80_000
     assert "£200.00 was already paid, and is to be refunded" in news_to(seven.organiser)[-1]
+
+
+@pytest.fixture
+def helped(seven):
+    """Issue a shared invoice of which a fund pays £500 to the second school; return what the fund owes."""
+
+    def issued():
+        fund = seven.fund()
+        enter(fund, pence=100_000, text="Opening balance", by=seven.organiser)
+        paid = {"net_pence": 125_000, "vat_pence": 0, "payers": {seven.schools[1]: (125_000, 0)}}
+        return seven.issued(from_fund=fund, subsidy_net_pence=50_000, **paid).recharges.get(debtor_fund=fund)
+
+    return issued
+
+
+def test_what_a_fund_owes_is_ticked_without_what_the_schools_owe(seven, helped, sign_in):
+    owed = helped()
+
+    [thing] = home.to_do_by_kind(seven.organiser)["Pay from a fund"]
+
+    assert sign_in(seven.organiser).get(thing.url).context["ticked"] == [str(owed.pk)]
+
+
+def test_a_fund_pays_an_academy_into_its_bank_account(seven, helped, sign_in):
+    School.objects.filter(pk=seven.schools[1].pk).update(type="Academy converter")
+    FinanceSettings.objects.create(school=seven.schools[1], pay_to="11-22-33 12345678")
+
+    said = words(sign_in(seven.organiser).get(helped().get_absolute_url()))
+
+    assert "Bank transfer (no VAT) Where to pay 11-22-33 12345678" in said
+
+
+def test_the_only_manager_of_a_fund_does_not_use_up_the_days_reminder(seven, helped, sign_in):
+    owed = helped()
+    let_it_be_late(owed.invoice)
+
+    said = words(
+        send(sign_in(seven.organiser), reverse("ledger:group_owed", args=[seven.cluster.slug]), remind=owed.pk)
+    )
+
+    assert "There’s nobody to email for Training fund." in said
