@@ -128,9 +128,6 @@ def keep_answers(invoice, before, recharges_before, *, by):
         if share not in gone and share.school in questions and share.gross_pence != old.gross_pence:
             _reply_with_amount(old.answer, share, by=by)
     own = [share.school for share in again if speaks_for(share.school, by)]
-    for share in again:
-        if share.school in own and share.school in questions:
-            agreed_over_question(share, before[share.school].answer, by=by)
     QuestionedInvoice.objects.filter(invoice=invoice, school__in=own).update(ends_at=timezone.now())
     if again := agree_own(again, by=by):
         if reason := who_cannot_agree(shares, recharges):
@@ -141,6 +138,9 @@ def keep_answers(invoice, before, recharges_before, *, by):
         no_longer_agreed(invoice)
         _withdraw_question(invoice, [share.school for share in again])
         send_question(invoice, again, recharges, before=before, why="Changed", by=by)
+    for share in shares:
+        if share.school in own and share.school in questions:
+            agreed_over_question(share, before[share.school].answer, by=by)
     emails.lowered(invoice, shares, before, by=by)
     emails.changed_for_payers(invoice, shares, before, by=by)
 

@@ -56,6 +56,16 @@ def test_governors_also_find_what_their_cluster_decided_if_it_lets_them_read(cas
     assert "We share a caretaker" in text(sign_in(User.objects.get(pk=cast.governor.pk)).get("/"))
 
 
+def test_a_head_teacher_who_governs_another_school_reads_for_which_they_answer(cast, sign_in):
+    factories.post(cast.organiser, cast.moss_bank, "governor")
+    factories.meeting(cast.governors, cast.officer, cast.brook_lane)
+    cast.governors.memberships.exclude(school=cast.moss_bank).delete()
+
+    [question] = sign_in(cast.organiser).get("/").context["questions"]
+
+    assert (question.school, question.is_one_of_several) == (cast.moss_bank, True)
+
+
 def test_someone_with_two_schools_answers_for_each(cast, sign_in):
     a_meeting(cast, 14)
     factories.post(cast.member, cast.brook_lane)

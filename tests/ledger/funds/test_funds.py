@@ -203,7 +203,7 @@ def test_a_fund_pays_an_academy_into_its_bank_account(seven, helped, sign_in):
 
 def test_the_only_manager_of_a_fund_does_not_use_up_the_days_reminder(seven, helped, sign_in):
     owed = helped()
-    let_it_be_late(owed.invoice)
+    let_it_be_late()
 
     said = words(
         send(sign_in(seven.organiser), reverse("ledger:group_owed", args=[seven.cluster.slug]), remind=owed.pk)
