@@ -109,21 +109,22 @@ def school_closed(membership, *, by):
 def link_awaited(membership, *, by):
     """Those who organise the group and who lead the school hear why its membership ends though another follows it."""
     group, school = membership.group, membership.school
-    if not group.is_closed and group.authority_id == school.authority_id:  # another council's group must invite it
+    if not group.is_closed:
         to = {*members.organisers(group), *members.leaders_of(school)}
-        outbox.tell(_until_confirmed(school), to=to, about=group, by=by)
+        outbox.tell(_until_confirmed(membership), to=to, about=group, by=by)
 
 
 def take_back_link_awaited(school):
     for membership in school.memberships.select_related("group"):
-        outbox.take_back(_until_confirmed(school), about=membership.group)
+        outbox.take_back(_until_confirmed(membership), about=membership.group)
 
 
-def _until_confirmed(school):
-    return (
-        f"The register says that another school follows {school}. From the day it closes, its people get none of "
-        "this group’s emails until the council’s governance officer has confirmed that"
-    )
+def _until_confirmed(membership):
+    school, until = membership.school, "the council’s governance officer has confirmed that"
+    if membership.group.authority_id != school.authority_id:
+        until = "the group has invited that school and it has joined"
+    follows = f"The register says that another school follows {school}"
+    return f"{follows}. From the day it closes, its people get none of this group’s emails until {until}"
 
 
 def _tell_organisers(line, membership, *, staying=(), by):

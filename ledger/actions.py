@@ -217,7 +217,7 @@ def issue(invoice, *, by, posting_on=None, used_on=None, is_automatic=False):
     _refuse(asking.who_cannot_agree(shares, recharges, but=[share.school for share in shares if share.answer]))
     _refuse(why_ask_again(invoice, shares, recharges))
     _refuse(why_not_alone(invoice, shares, recharges, by=by))
-    outbox.withdraw(about=invoice, news_url=invoice.get_absolute_url())
+    outbox.withdraw(about=invoice, news_url=invoice.get_absolute_url(), but=[outbox.URGENT_LINE])
     _make_final(invoice, recharges, by=by, posting_on=posting_on)
     for school in silent:
         why = f"it didn’t answer by {dates.day(invoice.answer_by)}"

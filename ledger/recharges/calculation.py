@@ -197,9 +197,10 @@ def _next_step(recharge, school):
     if recharge.route == Recharge.Route.JOURNAL:
         more = f" That includes {pounds(earlier)} from earlier recharges." if earlier > 0 else ""
         more += f" {advice}" if (advice := councils_differ(recharge)) else ""
+        how = "bank transfer" if recharge.is_bank_transfer else "journal"
         if is_payer:
-            return f"Pay {amount}{back} to {other} by journal.{more}"
-        return f"{other} pays you {amount}{back} by journal.{more}"
+            return f"Pay {amount}{back} to {other} by {how}.{more}"
+        return f"{other} pays you {amount}{back} by {how}.{more}"
     # Part of it may have been set against what was unpaid. The document is still for all of it.
     whole = pounds(max(abs(recharge.payable_pence), abs(recharge.left_pence)))
     rest = f" {amount} of it is left to pay{back}." if whole != amount else ""

@@ -9,7 +9,6 @@ from ledger.codes import AAR_CODES
 from ledger.models import FinanceSettings, PaymentTerms, Recharge
 from ledger.parties import is_member, plain_name_of
 from ledger.recharges.calculation import councils_differ, earlier_of
-from ledger.vat import is_maintained
 
 BY_JOURNAL = "The council moves the amount without VAT between the two budgets. It reclaims the VAT."
 GOES_BACK = "The minus sign means that the money goes back the other way."
@@ -26,6 +25,8 @@ def _settled_elsewhere(recharge):
 
 
 def title_of(recharge):
+    if recharge.is_bank_transfer:
+        return "Bank transfer"
     if recharge.route == Recharge.Route.JOURNAL:
         return "Journal transfer"
     if recharge.invoice.is_payout:
@@ -99,14 +100,17 @@ def _carries_others(recharge):
 
 
 def _how_to_move(journal):
-    if not is_member(journal.debtor) and not is_maintained(journal.creditor):
-        return "The fund pays this amount, without VAT."
+    if journal.is_bank_transfer:
+        return f"The fund pays this amount, without VAT.\n{where_to_pay(journal)}".strip()
     return councils_differ(journal) or BY_JOURNAL
 
 
 def where_to_pay(recharge):
     """The bank details for an invoice or its refund, or who to ask for them while something is left to pay."""
     is_to_pay = recharge.payable_pence > 0 and recharge.left_pence > 0
+    if recharge.left_pence < 0 and recharge.is_bank_transfer:
+        group = recharge.invoice.group
+        return PaymentTerms.of_group(group).pay_to or f"Ask the organisers of {group} how to pay the refund."
     if recharge.left_pence < 0 and is_member(debtor := recharge.debtor) and not recharge.invoice.is_payout:
         details = FinanceSettings.of_school(debtor).pay_to
         return f"Pay the refund to {debtor}:\n{details}" if details else f"Ask {debtor} how to pay the refund."

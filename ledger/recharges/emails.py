@@ -10,6 +10,7 @@ from common.money import pounds
 from ledger.models import PaidLine, Recharge, SharedInvoice
 from ledger.parties import is_member
 from ledger.recharges.calculation import new_recharges
+from ledger.vat import is_maintained
 from outbox import actions as outbox
 from outbox.models import label_of
 
@@ -61,13 +62,15 @@ def group_pay_to_changed(terms, before, *, by):
 def school_pay_to_changed(settings, before, *, by):
     """Its leaders hear of it, and the schools that have to pay it an invoice or a refund, or are asked to agree one.
     So do those who manage a fund that has to pay it."""
-    owed = Recharge.objects.payable_to([settings.school]).filter(route=Recharge.Route.INVOICE)
+    to_school = Recharge.objects.payable_to([settings.school])
+    owed = to_school.filter(route=Recharge.Route.INVOICE)
+    by_bank = owed if is_maintained(settings.school) else to_school
     paid = PaidLine.objects.filter(school=settings.school).values("invoice")
     asked = SharedInvoice.objects.asked().any_of(Q(pk__in=paid), Q(corrects__in=paid))
     coming = [each for invoice in asked for each in new_recharges(invoice) if each.route == Recharge.Route.INVOICE]
     will_pay = [each.payer for each in coming if each.payee == settings.school and is_member(each.payer)]
     to = list(members.budget_holders([settings.school, *will_pay]))
-    for group in Group.objects.filter(pk__in=owed.payable_by_funds().values("invoice__group")):
+    for group in Group.objects.filter(pk__in=by_bank.payable_by_funds().values("invoice__group")):
         to += people_with(MONEY_MANAGERS, on=group)
     _pay_to_changed(settings.school, before, settings.pay_to, owed=owed, to=to, by=by)
 

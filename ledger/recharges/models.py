@@ -332,15 +332,15 @@ class Recharge(models.Model):
         return ""
 
     @property
-    def is_from_fund_by_bank(self):
-        """Whether a fund pays its part to an academy or a partner, which no council's journal can reach."""
-        is_funds_part = bool(self.debtor_fund_id and self.creditor_school_id) and not self.is_credit
-        return is_funds_part and not is_maintained(self.creditor_school)
+    def is_bank_transfer(self):
+        """Whether it's a fund's part of what an academy or a partner paid, or the refund of that. It's worked out like
+        a journal, but no council's journal reaches them."""
+        return bool(self.debtor_fund_id and self.creditor_school_id) and not is_maintained(self.creditor_school)
 
     @property
     def how_it_is_paid(self):
         """Such as "Journal transfer (no VAT)" or "Invoice". Nobody sends an invoice for what a fund pays out."""
-        if self.is_from_fund_by_bank:
+        if self.is_bank_transfer:
             return "Bank transfer (no VAT)"
         if self.route == self.Route.JOURNAL:
             return self.get_route_display()

@@ -162,8 +162,10 @@ def _remind(recharges, *, by):
     payers = {recharge.payer for recharge in recharges}
     led = members.with_budget_holders([payer for payer in payers if is_member(payer)])
     funds = [payer for payer in payers if not is_member(payer)]
-    managed = [fund for fund in funds if set(people_with(MONEY_MANAGERS, on=fund.group)) - {by}]
-    if missed := sorted(str(each) for each in payers if not (each.pk in led if is_member(each) else each in managed)):
+    managers = {fund: list(people_with(MONEY_MANAGERS, on=fund.group)) for fund in funds}
+    if own := [str(fund) for fund in funds if managers[fund] == [by]]:
+        raise ValidationError(f"Only you manage {listed(own)}. Record the payment once it has gone.")
+    if missed := sorted(str(each) for each in payers if not (each.pk in led if is_member(each) else managers[each])):
         raise ValidationError(f"There’s nobody to email for {listed(missed)}. Please contact them.")
     return actions.remind(recharges, by=by)
 
@@ -182,7 +184,7 @@ def recharge(request, recharge):
     """What is owed, how it is paid, and the payments so far."""
     rows = list(recharge.payments.select_related("recorded_by", "confirmed_by").order_by("pk"))
     to_pay_by = recharge.route if recharge.unrecorded_pence else None
-    is_by_bank = to_pay_by == Recharge.Route.INVOICE or (to_pay_by and recharge.is_from_fund_by_bank)
+    is_by_bank = to_pay_by == Recharge.Route.INVOICE or (to_pay_by and recharge.is_bank_transfer)
     context = {
         "recharge": recharge,
         "where_to_pay": document.where_to_pay(recharge) if is_by_bank else "",

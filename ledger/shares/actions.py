@@ -48,6 +48,8 @@ def query(share, *, reason, by):
     share = _locked(share)
     if share.answer and share.answer.is_question and share.answer.reason == reason.strip():
         return share  # a second press
+    if share.answer and share.answer.queried_at:
+        emails.question_replaced(share, share.answer, by=by)
     _answer(share, agreed_at=None, queried_at=timezone.now(), reason=reason.strip(), **NO_REPLY, by=by)
     QuestionedInvoice.objects.update_or_create(
         invoice=share.invoice, school=share.school, defaults={"ends_at": timezone.now() + A_YEAR}

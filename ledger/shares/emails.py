@@ -30,11 +30,20 @@ def agreed(share, *, is_last, vat_is_new, by):
 
 
 def agreed_over_question(share, question, *, by):
-    """Whoever asked `question` hears at once that a colleague has agreed `share`: the recharges may follow any minute."""
+    """Whoever asked `question` hears that a colleague has agreed `share`."""
+    line = f"{by} has agreed {possessive(share.school)} share of {pounds(cost_of(share))}, which you had asked about"
+    _tell_who_asked(line, share, question, by=by)
+
+
+def question_replaced(share, question, *, by):
+    """Whoever asked `question` hears that a colleague's has taken its place: a school has one at a time."""
+    line = f"{by} has replaced your question about {possessive(share.school)} share with another"
+    _tell_who_asked(line, share, question, by=by)
+
+
+def _tell_who_asked(line, share, question, *, by):
+    """At once, because the recharges can follow any minute."""
     if question.given_by.has_perm(Permission.SHARE_AGREE, share):
-        line = (
-            f"{by} has agreed {possessive(share.school)} share of {pounds(cost_of(share))}, which you had asked about"
-        )
         outbox.tell(line, to=[question.given_by], about=share.invoice, must_act=True, day=timezone.localdate(), by=by)
 
 

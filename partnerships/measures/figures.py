@@ -33,7 +33,7 @@ def read(text, *, decimals, called="The figure"):
         return None
     if text in WITHOUT_VALUE:
         return Figure(status=WITHOUT_VALUE[text])
-    text = text.replace("−", "-").replace("–", "-").replace("-£", "-").removeprefix("£")
+    text = re.sub(r"^([+-]?)£", r"\1", text.replace("−", "-").replace("–", "-"))
     found = NUMBER.fullmatch(THOUSANDS.sub("", text))
     if not found or abs(Decimal(found["value"])) >= LARGEST:
         raise ValidationError(f"{called} must be a number, “not published” or “suppressed”")

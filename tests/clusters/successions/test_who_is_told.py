@@ -151,3 +151,14 @@ def test_organisers_hear_that_a_conversion_waits_unless_it_is_decided_first(cast
     decide(link, by=cast.officer)
 
     assert ["governance officer has confirmed" in line for line in news_to(cast.organiser)] == [False]
+
+
+def test_a_group_of_another_council_hears_that_it_must_invite_the_academy(cast, old, academy, news_to):
+    group, organiser = factories.cluster("Border cluster", old, area=cast.far_away.authority), factories.person()
+    factories.post(organiser, group)
+    follows(academy, old)
+
+    with transaction.atomic():
+        actions.end_memberships([old], report=Report(), by=cast.officer)
+
+    assert news_to(organiser)[-1].endswith("until the group has invited that school and it has joined")

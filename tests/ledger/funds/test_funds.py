@@ -9,13 +9,13 @@ from clusters.permissions.table import Job
 from ledger import actions, home
 from ledger.corrections.actions import correct
 from ledger.funds.actions import enter
-from ledger.models import FinanceSettings, Fund, SharedInvoice
+from ledger.models import Fund, SharedInvoice
 from ledger.payments import actions as payments
 from ledger.shares.actions import agree
 from outbox.models import label_of
 from tests import factories
 from tests.ledger.pages import page
-from tests.ledger.recharges.test_recharges import let_it_be_late
+from tests.ledger.recharges.test_recharges import let_it_be_late, on_paper
 from tests.pages import press, queries, send, words
 
 TAKEN_OUT = {"vat_pence": 0, "split": "exact"}
@@ -192,13 +192,24 @@ def test_what_a_fund_owes_is_ticked_without_what_the_schools_owe(seven, helped, 
     assert sign_in(seven.organiser).get(thing.url).context["ticked"] == [str(owed.pk)]
 
 
-def test_a_fund_pays_an_academy_into_its_bank_account(seven, helped, sign_in):
-    School.objects.filter(pk=seven.schools[1].pk).update(type="Academy converter")
-    FinanceSettings.objects.create(school=seven.schools[1], pay_to="11-22-33 12345678")
+def test_a_fund_and_an_academy_pay_each_other_by_bank(seven, steward, helped, sign_in, emails_to):
+    academy, head = seven.schools[1], sign_in(seven.heads[1])
+    School.objects.filter(pk=academy.pk).update(type="Academy converter")
+    academy.refresh_from_db()
+    owed = helped()
+    assert "Training fund pays you £500.00 by bank transfer." in emails_to(seven.heads[1])[-1].body
 
-    said = words(sign_in(seven.organiser).get(helped().get_absolute_url()))
+    press(head, head.get(reverse("ledger:finance", args=[academy.pk])), pay_to="11-22-33 12345678")
 
-    assert "Bank transfer (no VAT) Where to pay 11-22-33 12345678" in said
+    assert emails_to(steward)[-1].subject == f"{academy} has changed how you pay it"
+    assert "Bank transfer (no VAT) Where to pay 11-22-33 12345678" in words(head.get(owed.get_absolute_url()))
+    paper = on_paper(owed)
+    assert ("11-22-33 12345678" in paper, "Journal" in paper) == (True, False)
+
+    seven.pay(owed, confirmed_by=seven.heads[1])
+    refund = actions.cancel(owed.invoice, reason="Wrong", by=seven.heads[1]).recharges.get(debtor_fund=owed.debtor)
+
+    assert "Ask the organisers of East cluster how to pay the refund." in words(head.get(refund.get_absolute_url()))
 
 
 def test_the_only_manager_of_a_fund_does_not_use_up_the_days_reminder(seven, helped, sign_in):
@@ -209,4 +220,4 @@ def test_the_only_manager_of_a_fund_does_not_use_up_the_days_reminder(seven, hel
         send(sign_in(seven.organiser), reverse("ledger:group_owed", args=[seven.cluster.slug]), remind=owed.pk)
     )
 
-    assert "There’s nobody to email for Training fund." in said
+    assert "Only you manage Training fund." in said

@@ -4,6 +4,8 @@ import pytest
 
 from ledger import actions, home
 from ledger.shares.actions import agree, query
+from outbox.actions import URGENT_LINE
+from outbox.models import Email
 from tests import factories
 
 
@@ -35,3 +37,19 @@ def test_the_head_teacher_hears_at_once_that_the_colleague_raised_it(seven, mana
     actions.redraft(share.invoice, parts=seven.parts | {share.school: 3}, payers=seven.payers, by=manager)
 
     assert "which you had asked about" in emails_to(seven.heads[2])[-1].body
+
+
+def test_the_head_teacher_hears_that_their_question_was_replaced(seven, manager, share, emails_to):
+    query(share, reason="Which day?", by=manager)
+
+    assert "has replaced your question" in emails_to(seven.heads[2])[-1].body
+
+
+def test_issuing_the_recharges_at_once_does_not_stop_that_email(seven, manager, share):
+    agree(share, by=manager)
+
+    for other in share.invoice.shares.needing_agreement().unanswered():
+        agree(other, by=seven.organiser)
+    actions.issue(share.invoice, by=manager)
+
+    assert Email.objects.get(template=URGENT_LINE).state != Email.State.WITHDRAWN
