@@ -63,8 +63,8 @@ def _to_agree(user):
 
 
 def _to_issue(user):
-    """Questions that others have asked, and the shared invoices that every school agreed, or should
-    have answered by now."""
+    """Questions that others have asked, and the shared invoices that every school agreed, or should have answered
+    by now."""
     invoices = (
         SharedInvoice.objects.where(user, may=Permission.INVOICE_ISSUE).asked().with_replies().select_related("group")
     )

@@ -97,11 +97,7 @@ def why_not_cancelled(invoice, recharges, *, by):
     if invoice.is_cancelled:
         return f"This has already been cancelled, by number {invoice.credit_note.number}."
     if SharedInvoice.objects.correcting(invoice).not_cancelled().exists():
-        can_be_nil = invoice.is_collected_fee and not invoice.corrections.open() and _net_now(invoice)
-        instead = " To refund all of it, you can correct it to £0 instead." if can_be_nil else ""
-        return (
-            f"Its shares were changed later. Cancel or withdraw those changes first, starting with the latest.{instead}"
-        )
+        return _why_not_after_corrections(invoice)
     if any(recharge.to_confirm_pence for recharge in recharges):
         return "A payment hasn’t been confirmed yet. Confirm or undo it first."
     others = [recharge for recharge in recharges if not _may_end(recharge, by)]
@@ -125,8 +121,12 @@ def why_not_cancelled(invoice, recharges, *, by):
     return ""
 
 
-def _net_now(invoice):
-    return sum(Share.objects.with_corrections(invoice).values_list("net_pence", flat=True))
+def _why_not_after_corrections(invoice):
+    why = "Its shares were changed later. Cancel or withdraw those changes first, starting with the latest."
+    nets = Share.objects.with_corrections(invoice).values_list("net_pence", flat=True)
+    if invoice.is_collected_fee and not invoice.corrections.open() and sum(nets):
+        return f"{why} To refund all of it, you can correct it to £0 instead."
+    return why
 
 
 def _who_returns_it(paid, by):

@@ -12,10 +12,8 @@ from outbox import actions as outbox
 
 def given_by_colleague(grant, *, by):
     """The others who could stop it hear of it. It goes on after `by` has left."""
-    to, url = (
-        people_with(WHO_MAY[Permission.GRANT_GIVE], on=grant.group),
-        reverse("clusters:grants", args=[grant.group.slug]),
-    )
+    to = people_with(WHO_MAY[Permission.GRANT_GIVE], on=grant.group)
+    url = reverse("clusters:grants", args=[grant.group.slug])
     reader = grant.to_group or "someone from outside the group"
     outbox.tell(f"{by} let {reader} read its {grant.what}", to=to, about=grant.group, url=url, must_act=True, by=by)
 

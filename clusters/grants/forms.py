@@ -44,9 +44,8 @@ class GrantForm(forms.ModelForm):
         super().__init__(*args, **kwargs)
         self.matched = matched
         person = ("person", Choice("One person", "For example an auditor, or an adviser of the trust"))
-        group = (
-            [(matched.pk, Choice(str(matched), "Everyone who is in that group, or joins it later"))] if matched else []
-        )
+        everyone = "Everyone who is in that group, or joins it later"
+        group = [(matched.pk, Choice(str(matched), everyone))] if matched else []
         self.fields["reader"].choices = [*group, person]
         if not matched:
             self.initial["reader"] = "person"

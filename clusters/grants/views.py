@@ -31,6 +31,7 @@ def grants(request, group):
         happens=[
             "A person gets an email, and a group sees this in its daily summary",
             "They can read it straight away. Meetings come with their links to join online",
+            "Your group’s chair and organisers see it in their daily summary",
             "You can stop it here at any time",
         ],
         button="Let them read",

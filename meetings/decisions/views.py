@@ -15,6 +15,8 @@ from meetings.decisions.forms import ReplyForm
 from meetings.decisions.models import Decision, Reply
 from meetings.links import read_link, reply_link
 
+NOT_ASKED = "Only schools that the minutes show as away are asked. If yours was away, tell the organiser."
+
 
 @requires(Permission.MEETING_ANSWER, on=Decision.objects.announced().for_guard())
 def reply(request, decision):
@@ -72,12 +74,7 @@ def _reply(request, decision, school, person, *, back, after=None):
             "The people who run the meetings are told if you object",
         ],
         shows=(checksum(decision.text, given.reason), _warning_of_change(given)),
-        refusal=decision.why_closed(own_last_days(meeting).get(school))
-        or (
-            ""
-            if school
-            else "Only schools that the minutes show as away are asked. If that’s wrong, tell the organiser."
-        ),
+        refusal=decision.why_closed(own_last_days(meeting).get(school)) or ("" if school else NOT_ASKED),
         button="Send",
         done="Thank you. Your reply is saved.",
         back=back,

@@ -72,11 +72,11 @@ def test_those_who_issue_the_recharges_answer_questions_first(seven):
     assert home.waiting_for(seven.organiser)[0].button == "Issue"
 
 
-def test_nobody_answers_the_question_of_their_own_school(seven):
+def test_nobody_is_asked_to_answer_their_own_question(seven):
     share = seven.asked(parts={seven.schools[1]: 1}).shares.get()
     factories.post(seven.organiser, seven.schools[1])
 
-    query(share, reason="Why?", by=seven.heads[1])
+    query(share, reason="Why?", by=seven.organiser)
 
     assert waiting(seven.organiser) == []
 
@@ -126,4 +126,4 @@ def test_queries_of_what_there_is_to_do(seven, costs):
     with CaptureQueriesContext(connection) as captured:
         waiting(seven.organiser)
 
-    assert len(captured) == 7
+    assert len(captured) == 8

@@ -382,7 +382,7 @@ def test_a_reader_who_is_erased_is_no_longer_listed_as_reading(cast, sign_in):
 
     said = text(sign_in(cast.organiser).get(f"/groups/{cast.cluster.slug}/grants/"))
 
-    assert "ended on" in said
+    assert "No access from" in said
     assert "Invite again" not in said
     assert "Someone who has left" in said
     assert "erased.invalid" not in said

@@ -197,7 +197,7 @@ def test_a_fund_and_an_academy_pay_each_other_by_bank(seven, steward, helped, si
     School.objects.filter(pk=academy.pk).update(type="Academy converter")
     academy.refresh_from_db()
     owed = helped()
-    assert "Training fund pays you £500.00 by bank transfer." in emails_to(seven.heads[1])[-1].body
+    assert "Training fund pays you £500.00 by bank transfer." in emails_to(seven.heads[1])[-1].text
 
     press(head, head.get(reverse("ledger:finance", args=[academy.pk])), pay_to="11-22-33 12345678")
 

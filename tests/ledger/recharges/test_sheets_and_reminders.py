@@ -76,12 +76,13 @@ def test_enter_in_the_reference_marks_as_paid_and_reminds_nobody(seven, sign_in)
     assert 'name="remind"' not in re.search(r"<button[^>]*>", form)[0]
 
 
-@pytest.mark.parametrize("payer", ["school without leaders", "fund"])
+@pytest.mark.parametrize("payer", ["school without leaders", "fund without managers"])
 def test_the_page_says_so_where_nobody_can_be_reminded(seven, sign_in, payer):
-    if payer == "fund":
+    if payer == "fund without managers":
         invoice = seven.issued(into_fund=seven.fund(), net_pence=70_000, vat_pence=0)
         seven.pay(of(invoice, seven.schools[1]), confirmed_by=seven.heads[1])
         actions.cancel(invoice, reason="Twice", by=seven.organiser)
+        seven.cluster.posts.update(ends_on="2026-11-01")
         recharge, client = Recharge.objects.unpaid().get(), sign_in(seven.heads[1])
     else:
         recharge, client = of(seven.issued(), seven.schools[1]), sign_in(seven.heads[0])
