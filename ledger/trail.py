@@ -2,8 +2,6 @@
 
 from bisect import insort
 
-from django.db.models import F
-
 from clusters.models import HistoryLine
 from common import dates
 from ledger.models import Recharge, SharedInvoice
@@ -17,25 +15,29 @@ def trail(invoice):
     about `invoice`, its corrections and its credit notes."""
     original = invoice.cancels or invoice
     original = original.corrects or original
-    numbers = {label_of(each): each.number for each in SharedInvoice.objects.about_the_same(original)}
+    invoices = list(SharedInvoice.objects.about_the_same(original))
+    numbers = {label_of(each): each.number for each in invoices}
     steps = []
     if decision := original.decision:
         meeting = decision.meeting
         steps.append((meeting.starts_at, str(meeting.group), f"decided: {decision}", original.number))
     lines = HistoryLine.objects.filter(about__in=numbers).select_related("actor").order_by("pk")
     steps += [(line.at, _who(line), line.text, numbers[line.about]) for line in lines]
-    for step in _carried_over(original):
+    for step in _carried_over(invoices):
         insort(steps, step, key=lambda step: step[0])
     return steps
 
 
-def _carried_over(invoice):
-    """A step for each small amount that is paid with a later recharge, whose own history has the payment."""
-    small = Recharge.objects.with_changes(invoice).filter(included_in__gt=F("pk"))
+def _carried_over(invoices):
+    """A step for each small amount of `invoices` that is paid with a later recharge, whose history has the payment."""
     creditors = ("creditor_school", "creditor_fund", "included_in__creditor_school", "included_in__creditor_fund")
-    for each in small.select_related("invoice", "included_in__invoice", *creditors).order_by("pk"):
-        text = f"included what was left of recharge {each.reference} in recharge {each.included_in.reference}"
-        yield each.included_in.invoice.issued_at, "The portal", text, each.invoice.number
+    recharges = Recharge.objects.filter(invoice__in=invoices).select_related(
+        "invoice", "included_in__invoice", *creditors
+    )
+    for each in recharges.order_by("pk"):
+        if each.included_in_id and each.included_in_id > each.pk:
+            text = f"included what was left of recharge {each.reference} in recharge {each.included_in.reference}"
+            yield each.included_in.invoice.issued_at, "The portal", text, each.invoice.number
 
 
 def _who(line):
