@@ -106,15 +106,15 @@ def school_closed(membership, *, by):
     _tell_organisers(line, membership, by=by)
 
 
-def link_awaited(membership, *, by):
-    """Those who organise the group and who lead the school hear why its membership ends though another follows it."""
+def successor_awaited(membership, *, by):
+    """The organisers and the school's leaders hear that it drops out of the group until its successor takes over."""
     group, school = membership.group, membership.school
     if not group.is_closed:
         to = {*members.organisers(group), *members.leaders_of(school)}
         outbox.tell(_until_confirmed(membership), to=to, about=group, by=by)
 
 
-def take_back_link_awaited(school):
+def take_back_successor_awaited(school):
     for membership in school.memberships.select_related("group"):
         outbox.take_back(_until_confirmed(membership), about=membership.group)
 

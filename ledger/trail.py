@@ -34,7 +34,7 @@ def _carried_over(invoices):
     recharges = Recharge.objects.filter(invoice__in=invoices).select_related(
         "invoice", "included_in__invoice", *creditors
     )
-    for each in recharges.order_by("pk"):
+    for each in recharges.order_by("pk"):  # as a filter, the next line made PostgreSQL read every recharge
         if each.included_in_id and each.included_in_id > each.pk:
             text = f"included what was left of recharge {each.reference} in recharge {each.included_in.reference}"
             yield each.included_in.invoice.issued_at, "The portal", text, each.invoice.number

@@ -295,8 +295,8 @@ def invite_newcomers(meeting):
 
 
 def _keep_answers_of_former_schools(meetings, schools, *, in_group):
-    """Give those of `schools` that haven't answered what they said before they converted, as schools that are no
-    longer `in_group`. After a merger, "coming" counts."""
+    """Copy to each of `schools` the answers of the school that it replaced, unless it has answered itself or the old
+    one is still `in_group`. After a merger, "coming" counts."""
     former = list(Answer.objects.to(meetings).up_to_date().exclude(school__in=in_group))
     became, ids = Succession.objects.became([each.school_id for each in former]), {school.pk for school in schools}
     kept = [each for each in former if became.get(each.school_id) in ids]

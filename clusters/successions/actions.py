@@ -113,7 +113,7 @@ def confirm(succession, *, on=None, people=(), by):
     if school.closes_on:
         leave_time_to_finish(school, max(min(days.values()), school.closes_on))
     school.successions.undecided().exclude(successor=None).update(confirmed_at=timezone.now(), decided_by=by)
-    emails.take_back_link_awaited(school)
+    emails.take_back_successor_awaited(school)
     new = listed([each.name_beside(school) for each in days])
     history.record(f"confirmed that {new} follows {school}", by=by, school=school)
 
@@ -130,7 +130,7 @@ def dismiss(succession, *, by):
     succession.save(update_fields=["dismissed_at", "decided_by"])
     history.record(text, by=by, school=school)
     if not school.successions.undecided().exists():
-        emails.take_back_link_awaited(school)
+        emails.take_back_successor_awaited(school)
     if school.is_closed and school.closes_on and not _awaited_successors([school]):
         ending = list(school.memberships.not_ended().select_related("group").order_by("pk"))
         for membership in ending:
@@ -210,7 +210,7 @@ def end_memberships(closed, *, report, by):
                 else:
                     _announce_closure(membership, by=by)
             elif not was_known:
-                emails.link_awaited(membership, by=by)
+                emails.successor_awaited(membership, by=by)
 
 
 def _announce_closure(membership, *, by):

@@ -165,8 +165,10 @@ def _remind(recharges, *, by):
     managers = {fund: list(people_with(MONEY_MANAGERS, on=fund.group)) for fund in funds}
     if own := [str(fund) for fund in funds if managers[fund] == [by]]:
         raise ValidationError(f"Only you manage {listed(own)}. Record the payment once it has gone.")
-    if missed := sorted(str(each) for each in payers if not (each.pk in led if is_member(each) else managers[each])):
-        raise ValidationError(f"There’s nobody to email for {listed(missed)}. Please contact them.")
+    missed = [payer for payer in payers if is_member(payer) and payer.pk not in led]
+    missed += [fund for fund in funds if not managers[fund]]
+    if missed:
+        raise ValidationError(f"There’s nobody to email for {listed(sorted(map(str, missed)))}. Please contact them.")
     return actions.remind(recharges, by=by)
 
 

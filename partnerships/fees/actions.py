@@ -121,8 +121,8 @@ def _awaited_academies(closed):
 
 
 def not_charged(fee):
-    """Today's members that joined since the day on which `fee` was collected and have no share in it, even under an
-    old name. Without those that leave before its year begins."""
+    """The members that have joined since `fee` was collected and have no share in it, even under an old name. Leaves
+    out those that go before its year begins."""
     later = fee.group.memberships.current().filter(starts_on__gte=timezone.localdate(fee.collected_at))
     staying = later.exclude(ends_on__lte=date(fee.year, 9, 1)).with_members()
     joined = [each.school for each in staying if fee.applies_to(each.school)]

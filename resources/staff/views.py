@@ -69,6 +69,7 @@ def shared_person(request, shared):
     runs = request.user.has_perm(Permission.STAFF_RUN, shared)
     own = [each for each in shared.schools.all() if runs or each.school_id in led]
     is_concerned = runs or is_theirs or any(each.counts_on(today) for each in own)
+    # In any kind of group, this is for its own people: not for those who may only read its papers or accounts.
     sees_timetable = is_concerned or request.user.has_perm(Permission.PARTNERSHIP_VIEW, shared.group)
     absences = shared.absences.select_related("school") if is_concerned else []
     months = {each: _month_shown(shared, each, month) for each in own if not each.is_employer}
