@@ -6,7 +6,7 @@ from itertools import chain
 from operator import or_
 
 from django.core.exceptions import NON_FIELD_ERRORS, PermissionDenied, ValidationError
-from django.db.models import Q
+from django.db.models import F, Q
 from django.utils import timezone
 
 from accounts.models import User
@@ -94,6 +94,13 @@ def seated_posts(group, day=None, *, schools=None):
     schools = list(member_schools(group, day) if schools is None else schools)
     posts = Post.objects.held_or_offered(day).filter(school__in=schools, job__in=group.seats)
     return _by_school(posts.by_name(), schools)
+
+
+def posts_at_closure(group):
+    """The posts that people had at schools of `group` when these closed, and so left it."""
+    ended = Membership.objects.filter(group=group, ended_with_school=True, ends_on__lte=timezone.localdate())
+    until_then = Q(ends_on=None) | Q(ends_on__gte=F("school__closes_on"))
+    return Post.objects.accepted().filter(until_then, school__in=ended.values("school"))
 
 
 def seated_and_told(group, schools=None):

@@ -37,6 +37,7 @@ app.conf.beat_schedule = {
     "outbox-summaries": {"task": "outbox.tasks.summaries", "schedule": 300},
     "partnerships-audits": {"task": "partnerships.tasks.remind_and_close_audits", "schedule": 600},
     "ledger-late": {"task": "ledger.tasks.remind_of_late_payments", "schedule": 3600},
+    "ledger-late-funds": {"task": "ledger.tasks.remind_of_late_funds", "schedule": 3600},
     "ledger-newcomers": {"task": "ledger.tasks.ask_newcomers", "schedule": 3600},
     "ledger-shares": {"task": "ledger.tasks.remind_of_shares", "schedule": 3600},
     "meetings-closed-hosts": {"task": "meetings.tasks.warn_of_closed_hosts", "schedule": 3600},

@@ -7,7 +7,7 @@ from celery import shared_task
 from django.utils import timezone
 
 from clusters import members
-from clusters.models import School
+from clusters.models import Group, School
 from common import tasks
 from ledger.models import Recharge, SharedInvoice
 from ledger.recharges import actions
@@ -42,6 +42,14 @@ def remind_of_late_payments(after=0):
     if _is_working_time():
         late = School.objects.filter(pk__in=Recharge.objects.to_remind_of().paying_schools())
         tasks.in_batches(late, actions.remind_school, task=remind_of_late_payments, after=after)
+
+
+@shared_task(expires=3600)
+def remind_of_late_funds(after=0):
+    """The same for those who manage a fund that should have paid."""
+    if _is_working_time():
+        late = Group.objects.filter(pk__in=Recharge.objects.to_remind_of().payable_by_funds().values("invoice__group"))
+        tasks.in_batches(late, actions.remind_fund_managers, task=remind_of_late_funds, after=after)
 
 
 def _is_working_time():

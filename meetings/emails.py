@@ -4,6 +4,7 @@ from django.conf import settings
 from django.utils import timezone
 from django.utils.text import capfirst
 
+from clusters import members
 from common import calendars, dates
 from common.facts import facts
 from common.wording import listed
@@ -14,6 +15,7 @@ from meetings.invited import invited_to, who_may_see, who_runs
 from meetings.models import Answer, Followup, Meeting
 from meetings.schools import by_answer, rows_of
 from outbox import actions as outbox
+from outbox.models import Email
 
 WITH_CALENDAR_ENTRY = ["meetings/emails/invitation", "meetings/emails/changed", "meetings/series/emails/invitation"]
 MOST_NAMES = 7
@@ -47,6 +49,25 @@ def cancelled(meeting, *, moves_agenda=False, by):
     _send("cancelled", meeting, by=by, going=going, moves_agenda=moves_agenda)
     why = f": {meeting.cancel_reason}" if meeting.cancel_reason else ""
     _tell_deputies(f"{by} cancelled the meeting of {dates.moment(meeting.starts_at)}{why}", meeting, going, by=by)
+    _tell_closed_schools(meeting)
+
+
+def _tell_closed_schools(meeting):
+    """People who were invited before their school closed may be about to join again with its academy, and still have
+    `meeting` in their calendars. They're outside the group for now, so they hear only that it's cancelled."""
+    posts = members.posts_at_closure(meeting.group)
+    had_it = Email.objects.about(meeting, meeting.series or meeting)
+    had_it = had_it.filter(template__in=WITH_CALENDAR_ENTRY, recipient__in=posts.values("user"))
+    if people := {email.recipient for email in had_it.select_related("recipient")}:
+        event = calendars.event(meeting, group=meeting.group, summary=f"{meeting.group} meeting", status="CANCELLED")
+        outbox.send(
+            "meetings/emails/cancelled_after_closure",
+            to=people - set(invited_to(meeting).people),
+            about=meeting,
+            each=lambda user: {"attachments": [calendars.invitation(event, to=user)]},
+            expires_at=meeting.ends_at,
+            meeting=meeting,
+        )
 
 
 def _tell_deputies(line, meeting, going, *, by):

@@ -125,7 +125,16 @@ def remind(recharges, *, by=None):
 def remind_school(school):
     """Remind `school` of all that it should have paid, if a reminder is due for any of it. That includes what it was
     reminded of in the last day, or the email's total would be too low."""
-    own = Recharge.objects.payable_by([school])
+    return _remind_if_due(Recharge.objects.payable_by([school]))
+
+
+@transaction.atomic
+def remind_fund_managers(group):
+    """The same for what the funds of `group` should have paid or refunded."""
+    return _remind_if_due(Recharge.objects.payable_by_funds_of([group]))
+
+
+def _remind_if_due(own):
     ids = list(own.with_reminders().values_list("pk", flat=True))
     late = _locked_to_remind(Recharge.objects.late().these(ids))  # first, so that a second worker finds nothing due
     return _remind_of(late, by=None) if own.to_remind_of().exists() else []

@@ -56,14 +56,17 @@ class MeasureForm(SharedForm, forms.ModelForm):
 class FigureField(forms.CharField):
     """One box of the table, such as "England, 2018/19"."""
 
-    def __init__(self, *, decimals, **kwargs):
-        self.decimals = decimals
+    def __init__(self, *, measure, **kwargs):
+        self.measure = measure
         box = forms.TextInput({"class": "govuk-input--width-10", "autocomplete": "off"})
         super().__init__(required=False, max_length=40, widget=box, **kwargs)
 
     def clean(self, value):
         """The Figure that the box says; None if it is empty."""
-        return figures.read(super().clean(value), decimals=self.decimals, called=self.label)
+        text, unit = super().clean(value), self.measure.unit
+        if unit and any(sign in text and sign not in unit for sign in "£%"):
+            raise ValidationError(f"{self.label} must be in {unit}")
+        return figures.read(text, decimals=self.measure.decimals, called=self.label)
 
 
 class FiguresForm(SharedForm, forms.Form):
@@ -81,7 +84,7 @@ class FiguresForm(SharedForm, forms.Form):
         for year in self.years:
             for line in self.lines:
                 name, label = _name(line, year), f"{line}, {years.label(year)}"
-                self.fields[name] = FigureField(label=label, decimals=instance.decimals)
+                self.fields[name] = FigureField(label=label, measure=instance)
                 if figure := self.known.get((line.pk, year)):
                     self.initial[name] = figures.typed(figure, decimals=instance.decimals)
 

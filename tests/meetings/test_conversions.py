@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from clusters.models import School
 from clusters.successions import actions as successions
-from meetings.actions import schedule
+from meetings.actions import cancel, schedule
 from meetings.answers import actions as answers
 from meetings.answers.links import answer_link
 from meetings.attendance import actions as attendance
@@ -212,3 +212,25 @@ def test_a_former_head_teachers_apology_does_not_come_back_when_another_school_j
     invite_newcomers()
 
     assert not meeting.answers.filter(school=academy).exists()
+
+
+@pytest.mark.parametrize("has_moved", [False, True])
+def test_a_cancellation_reaches_those_who_are_between_the_two_schools(cast, draft, convert, now, emails_to, has_moved):
+    leaver = factories.post(factories.person(), cast.moss_bank, "head").user
+    meeting = schedule(draft(), by=cast.organiser)
+    leaver.posts.update(ends_on=date(2026, 12, 1))
+    academy = convert(cast.moss_bank)
+    if not has_moved:
+        academy.posts.update(accepted_at=None)
+    now.move_to("2027-01-05T09:00Z")
+    before = len(emails_to(cast.member))
+
+    cancel(meeting, reason="Ofsted are at Ferndale", by=cast.organiser)
+
+    [email] = emails_to(cast.member)[before:]
+    [(_, _, entry)] = email.attachments
+    assert email.subject.startswith("Cancelled:")
+    assert "METHOD:CANCEL" in entry
+    assert f"UID:{meeting.uid}" in entry
+    assert ("Ofsted" in email.text + entry) == has_moved
+    assert not emails_to(leaver)[-1].subject.startswith("Cancelled:")

@@ -12,6 +12,7 @@ from ledger.payments import actions as payments
 from ledger.payments.bank_file import BankLine
 from ledger.payments.matching import match
 from ledger.shares.table import key_of
+from ledger.tasks import remind_of_late_funds
 from tests import factories
 from tests.pages import pages_in, press, send, words
 from tests.present import now
@@ -60,6 +61,24 @@ def test_a_school_reminds_the_lead_of_a_late_refund(cast, refund, sign_in, now, 
     assert "We’re reminding Partnership fund." in said
     assert emails_to(cast.lead)[-1].subject == "£100.00 is overdue"
     assert at("group_owed", cast.partnership) in emails_to(cast.lead)[-1].body
+
+
+def test_the_portal_reminds_the_lead_of_a_late_refund_once_until_it_is_recorded(cast, refund, now, told):
+    told()
+    now.move_to("2026-12-01T12:00Z")
+    remind_of_late_funds()
+    assert not told()
+
+    now.move_to("2027-01-11T12:00Z")
+    remind_of_late_funds()
+    remind_of_late_funds()
+    assert told() == {cast.lead.email: ["£100.00 is overdue"]}
+
+    payments.record(refund, reference="J2", by=cast.lead)
+    told()
+    now.move_to("2027-03-01T12:00Z")
+    remind_of_late_funds()
+    assert not told()
 
 
 def test_the_lead_sees_where_to_pay_and_hears_if_that_changes(cast, by_bank, refund, lead, sign_in, emails_to):

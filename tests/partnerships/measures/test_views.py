@@ -151,6 +151,18 @@ def test_a_percentage_over_100_is_checked_first(lead, page, progress_8):
     assert line.figures.get(year=2023).value == 945
 
 
+@pytest.mark.parametrize(("unit", "wrong", "right"), [("£", "5%", "£5"), ("%", "£5", "5%"), ("£ a pupil", "5%", "£5")])
+def test_a_figure_in_another_unit_is_refused(lead, page, progress_8, unit, wrong, right):
+    Measure.objects.update(unit=unit)
+    line = progress_8.comparators.get(name="England")
+    box = f"figure_{line.pk}_2023"
+
+    assert f"England, 2023/24 must be in {unit}" in text(send(lead, page("figures", progress_8), **{box: wrong}))
+    send(lead, page("figures", progress_8), **{box: right})
+
+    assert line.figures.get(year=2023).value == 5
+
+
 def test_two_lines_can_change_names_with_each_other(lead, page, choose):
     url = page("change_measure", choose("Northmoor", "England"))
 
