@@ -44,6 +44,7 @@ urlpatterns = [
     path("area/<slug:code>/successions/", successions.successions, name="successions"),
     path("area/register/<int:pk>/", register.register_run, name="register_run"),
     path("area/successions/<int:pk>/", successions.succession, name="succession"),
+    path("area/successions/<int:pk>/reopen/", successions.reopen_succession, name="reopen_succession"),
     path("reorganised/<slug:code>/", reorganisations.reorganised, name="reorganised"),
     path("groups/<slug:slug>/edit/", views.edit_group, name="edit_group"),
     path("groups/<slug:slug>/features/", views.features, name="features"),

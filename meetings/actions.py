@@ -10,7 +10,7 @@ from django.db.models import F, Max, Q
 from django.utils import timezone
 
 from clusters import history, members
-from clusters.models import Group, Succession
+from clusters.models import Group
 from common import constraints, dates, editing
 from common.facts import Change, changes, describe_changes, simple_fields
 from common.wording import cut
@@ -20,6 +20,7 @@ from meetings.answers.models import Answer
 from meetings.invited import invited_to, school_counted_in, seated_since, takes_part
 from meetings.minutes import emails as minutes_emails
 from meetings.models import Meeting, Minutes, Reminder
+from meetings.schools import carried_over
 from meetings.series import emails as series_emails
 from outbox import actions as outbox
 from outbox.models import Email
@@ -100,6 +101,8 @@ def change(meeting, *, seen, by):
     meeting.schedule_version = meeting.sequence if is_asked_again else before.schedule_version
     meeting.full_clean()
     meeting.save()
+    if meeting.starts_at > before.starts_at:
+        agenda_actions.take_waiting(meeting)
     if before.join_link and not meeting.join_link:
         meeting.answers.update(is_online=False)
     notes_request = is_asked_again and minutes_emails.unsent_request(meeting)
@@ -224,6 +227,9 @@ def remind(meeting):
         emails.please_answer(meeting, to=_by_answer(meeting)[0], once="a week before")
     else:
         emails.reminder(meeting, to=_by_answer(meeting)[1])
+    if meeting.note_taker and not takes_part(meeting.note_taker, meeting):  # a term has run out, or a school has closed
+        minutes_emails.note_taker_has_gone(meeting)
+        Meeting.objects.filter(pk=meeting.pk).update(note_taker=None, version=F("version") + 1)
 
 
 @transaction.atomic
@@ -294,15 +300,14 @@ def invite_newcomers(meeting):
         _record(text, meeting, by=None)
 
 
-def _keep_answers_of_former_schools(meetings, schools, *, in_group):
-    """Copy to each of `schools` the answers of the school that it replaced, unless it has answered itself or the old
-    one is still `in_group`. After a merger, "coming" counts."""
-    former = list(Answer.objects.to(meetings).up_to_date().exclude(school__in=in_group))
-    became, ids = Succession.objects.became([each.school_id for each in former]), {school.pk for school in schools}
-    kept = [each for each in former if became.get(each.school_id) in ids]
-    for each in kept:
-        each.pk, each.school_id, each.is_first = None, became[each.school_id], False
-    kept.sort(key=lambda each: each.choice == Answer.Choice.CANT_COME)
+def _keep_answers_of_former_schools(meetings, posts, *, in_group):
+    """Copy to each school of `posts` the answers of the school that it replaced, unless it has answered itself or the
+    old one is still `in_group`."""
+    former = Answer.objects.to(meetings).up_to_date().exclude(school__in=in_group)
+    kept = []
+    for school, answer in carried_over(former, posts):
+        answer.pk, answer.school, answer.is_first = None, school, False
+        kept.append(answer)
     Answer.objects.bulk_create(kept, ignore_conflicts=True)
 
 

@@ -123,7 +123,7 @@ def host_closed(school, closed, opened, *, by):
 
 
 def host_is_gone(meeting):
-    """Those who run `meeting`, once: the school that was to host it has closed for good."""
+    """Those who run `meeting`, once: the school that was to host it has closed for good, or will have."""
     outbox.send(
         "meetings/emails/host_is_gone",
         to=who_runs(meeting),

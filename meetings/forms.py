@@ -55,6 +55,8 @@ class CancelForm(forms.Form):
         super().__init__(data)
         if not meeting.agenda.not_put_off().exists():
             del self.fields["moves_agenda"]
-        elif following:
+            return
+        self.initial["moves_agenda"] = meeting.agenda.prepared().exists()
+        if following:
             day = dates.near_day(following.starts_at)
             self.fields["moves_agenda"].label = f"Move its agenda to the meeting on {day}"

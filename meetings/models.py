@@ -9,6 +9,7 @@ from django.conf import settings
 from django.contrib.postgres.search import SearchQuery, SearchVector
 from django.db import models
 from django.db.models import Count, Exists, F, Max, Min, OuterRef, Q, Subquery
+from django.db.models.functions import TruncDate
 from django.urls import reverse
 from django.utils import timezone
 
@@ -82,11 +83,13 @@ class MeetingQuerySet(ScopedQuerySet):
         return self.open().filter(host_school=school, starts_at__date__in=days).order_by("starts_at", "pk")
 
     def at_closed_schools(self):
-        """Those to come whose host has closed, unless a school follows it that has its postcode, as an academy does,
-        or isn't imported yet."""
+        """Those to come whose host has closed, or is confirmed to have merged by then, unless a school follows it that
+        has its postcode, as an academy does, or isn't imported yet."""
         may_stay = Q(successor__postcode=F("predecessor__postcode")) | Q(successor=None)
         same_site = Succession.objects.not_dismissed().filter(may_stay)
-        closed = self.open().filter(host_school__status=School.Status.CLOSED)
+        merges = Exists(Succession.objects.confirmed().filter(predecessor=OuterRef("host_school")))
+        merged = Q(merges, host_school__closes_on__lt=TruncDate("starts_at"))
+        closed = self.open().filter(Q(host_school__status=School.Status.CLOSED) | merged)
         return closed.exclude(Exists(same_site.filter(predecessor=OuterRef("host_school"))))
 
     def with_minutes_to_check(self):

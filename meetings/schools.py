@@ -89,7 +89,8 @@ def rows_of(meeting, posts=None):
     attendance = _by_school(meeting.attendances.select_related("person"), posts) if meeting.has_begun else {}
     answers = {school: each for school, each in answers.items() if each.schedule_version == meeting.schedule_version}
     if meeting.has_begun:
-        answers = _of_former_schools(answers, posts, attendance) | answers
+        former = [each for school, each in answers.items() if school not in posts and school not in attendance]
+        answers = dict(reversed(carried_over(former, posts))) | answers
     followed = _successors_of([school for school in attendance if school not in posts])
     schools = [school for school in posts if school in attendance or school.pk not in followed]
     rows = []
@@ -99,12 +100,17 @@ def rows_of(meeting, posts=None):
     return rows
 
 
-def _of_former_schools(answers, schools, recorded):
-    """{one of `schools`: the one of `answers` that it gave before it converted}. After a merger, "coming" counts."""
-    gone = [answer for school, answer in answers.items() if school not in schools and school not in recorded]
-    gone.sort(key=lambda answer: kind_of(answer) == "yes")
-    became = Succession.objects.became([answer.school_id for answer in gone])
-    return {school: answer for answer in gone for school in schools if became.get(answer.school_id) == school.pk}
+def carried_over(answers, posts):
+    """(a school of `posts`, one of `answers` that it gave before it converted), the one that counts first. After a
+    merger, that is the answer of someone who still sits for the school, and then "coming"."""
+    became = Succession.objects.became([each.school_id for each in answers])
+    found = [(school, each) for each in answers for school in posts if became.get(each.school_id) == school.pk]
+
+    def rank(pair):
+        school, answer = pair
+        return answer.given_by_id not in {post.user_id for post in posts[school]}, kind_of(answer) != "yes"
+
+    return sorted(found, key=rank)
 
 
 def _successors_of(schools):

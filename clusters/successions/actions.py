@@ -19,6 +19,7 @@ from common.wording import listed
 from outbox import actions as outbox
 
 ONE_DAY = timedelta(days=1)
+IF_WRONG = ". If that’s wrong, ask the council’s governance officer to decide again"
 
 
 # --- deciding -------------------------------------------------------------------------------------------
@@ -123,8 +124,7 @@ def dismiss(succession, *, by):
     """Leave the memberships alone. A closed school that only waited for this successor leaves its groups. Raises
     ValidationError if it is decided."""
     succession = _locked(succession)
-    school = succession.predecessor
-    new = succession.successor.name_beside(school) if succession.successor else succession.successor_urn
+    school, new = succession.predecessor, succession.new_name
     text = f"dismissed that {new} follows {school}"
     succession.dismissed_at, succession.decided_by = timezone.now(), by
     succession.save(update_fields=["dismissed_at", "decided_by"])
@@ -139,6 +139,19 @@ def dismiss(succession, *, by):
             ending = dict.fromkeys([*ending, *_ended_lately([school])])
         for membership in ending:
             _announce_closure(membership, by=by)
+        if ending and not school.successions.not_dismissed().exists():
+            line = f"{by} decided that {new} doesn’t follow {school}, so it won’t take its place in any group"
+            outbox.tell(line + IF_WRONG, to=members.leaders_of(school), about=school, must_act=True, by=by)
+
+
+@transaction.atomic
+def reopen(succession, *, by):
+    """Undo `dismiss`, so that it can be confirmed after all. Until then, memberships that have ended stay so."""
+    dismissed = Succession.objects.dismissed().filter(pk=succession.pk)
+    if dismissed.update(dismissed_at=None, decided_by=None):
+        school = succession.predecessor
+        outbox.take_back_ending(IF_WRONG, about=school)
+        history.record(f"reopened the question whether {succession.new_name} follows {school}", by=by, school=school)
 
 
 def _locked(succession):

@@ -57,6 +57,13 @@ class SuccessionQuerySet(ScopedQuerySet):
         """Confirmed ones whose old school has had its last day."""
         return self.confirmed().filter(predecessor__closes_on__lt=timezone.localdate())
 
+    def dismissed(self):
+        return self.filter(dismissed_at__isnull=False)
+
+    def dismissed_lately(self):
+        """Those that were dismissed in the last year, the latest first."""
+        return self.filter(dismissed_at__gt=timezone.now() - timedelta(days=365)).order_by("-dismissed_at", "pk")
+
     def not_dismissed(self):
         return self.filter(dismissed_at=None)
 
@@ -80,12 +87,13 @@ class SuccessionQuerySet(ScopedQuerySet):
     def became(self, school_ids):
         """{one of `school_ids`: the id of the new school that directly replaced it}. Leaves out splits, and mergers
         into an existing school, which can answer for itself. No query without ids."""
+        return {link.predecessor_id: link.successor_id for link in self.in_place_of(school_ids) if not link.is_split}
+
+    def in_place_of(self, school_ids):
+        """A list of the confirmed ones whose new school has opened in the place of one of `school_ids`."""
         links = self.confirmed().filter(predecessor__in=school_ids, successor__opened_on__lte=timezone.localdate())
-        return {
-            link.predecessor_id: link.successor_id
-            for link in links.select_related("predecessor", "successor")
-            if not link.is_split and opens_in_place(link.predecessor, link.successor)
-        }
+        links = links.select_related("predecessor", "successor")
+        return [link for link in links if opens_in_place(link.predecessor, link.successor)]
 
     def with_something_to_move(self):
         """Those whose old school is in a group, or was until it closed, or still has people."""
@@ -140,6 +148,11 @@ class Succession(models.Model):
 
     def get_absolute_url(self):
         return reverse("clusters:succession", kwargs={"pk": self.pk})
+
+    @property
+    def new_name(self):
+        """The new school's name, told apart from the old one's, or its URN while it isn't in the portal."""
+        return self.successor.name_beside(self.predecessor) if self.successor else f"URN {self.successor_urn}"
 
     @property
     def is_split(self):

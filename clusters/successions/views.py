@@ -4,6 +4,7 @@ from datetime import date
 
 from django.shortcuts import render
 from django.urls import reverse
+from django.utils.html import format_html
 
 from clusters import emails
 from clusters.models import LocalAuthority, Post, Succession
@@ -19,8 +20,9 @@ from common.pagination import page_of
 @requires(Permission.REGISTER_IMPORT, on=LocalAuthority)
 def successions(request, authority):
     """What the register proposes for schools with groups or people, and which new schools are still missing."""
-    found = Succession.objects.of_authority(authority).undecided().with_something_to_move().for_listing()
-    context = {"authority": authority, "page": page_of(found, request)}
+    found = Succession.objects.of_authority(authority).with_something_to_move().for_listing()
+    context = {"authority": authority, "page": page_of(found.undecided(), request)}
+    context["dismissed"] = found.dismissed_lately()
     return render(request, "clusters/successions/list.html", context)
 
 
@@ -28,24 +30,23 @@ def successions(request, authority):
 def succession(request, succession):
     """One proposal: confirm it, or dismiss it."""
     plan, school = actions.plan(succession, by=request.user), succession.predecessor
-    successor = succession.successor.name_beside(school) if succession.successor else f"URN {succession.successor_urn}"
-    refusal, decided_at = "", succession.confirmed_at or succession.dismissed_at
-    if decided_at:
-        verb = "confirmed" if succession.confirmed_at else "dismissed"
-        refusal = f"{succession.decided_by} {verb} this on {dates.day(decided_at)}."
+    successor, refusal = succession.new_name, _who_decided(succession)
+    if succession.dismissed_at:
+        url = reverse("clusters:reopen_succession", args=[succession.pk])
+        refusal = format_html('{} <a href="{}">Decide again</a>', refusal, url)
     return form_page(
         request,
         SuccessionForm(request.POST or None, plan=plan),
         lambda form: actions.confirm(succession, **form.cleaned_data, by=request.user),
         title=f"Does {successor} split from {school}?" if plan.stays_open else f"Is {school} followed by {successor}?",
         about="clusters/successions/_about.html",
-        warnings=[] if decided_at else _warnings(succession, plan),
+        warnings=[] if refusal else _warnings(succession, plan),
         happens=[
             *_if_confirmed(school, plan),
             "If you dismiss it, nothing moves, and a closed school leaves its groups"
             if len(plan.successors) + len(plan.missing) < 2
             else f"If you dismiss it, only {successor} is left out",
-            "You can’t undo either",
+            "You can’t undo confirming. If you dismiss it, you can decide again later",
         ],
         refusal=refusal,
         button="Confirm",
@@ -61,6 +62,32 @@ def succession(request, succession):
         school=school,
         plan=plan,
     )
+
+
+@requires(Permission.REGISTER_IMPORT, on=Succession)
+def reopen_succession(request, succession):
+    """Take back that a proposal was dismissed."""
+    return form_page(
+        request,
+        None,
+        lambda _: actions.reopen(succession, by=request.user),
+        title=f"Decide again whether {succession.new_name} follows {succession.predecessor}?",
+        lead=_who_decided(succession),
+        happens=["It goes back on your list, to confirm or dismiss", "Nothing moves until you confirm it"],
+        refusal="" if succession.dismissed_at else "This isn’t dismissed.",
+        button="Decide again",
+        done="You can now confirm it, or dismiss it again.",
+        back=succession,
+        back_name="Back",
+    )
+
+
+def _who_decided(succession):
+    """A sentence; empty while nobody has."""
+    if decided_at := succession.confirmed_at or succession.dismissed_at:
+        verb = "confirmed" if succession.confirmed_at else "dismissed"
+        return f"{succession.decided_by} {verb} this on {dates.day(decided_at)}."
+    return ""
 
 
 def _if_confirmed(school, plan):

@@ -21,6 +21,7 @@ from common.pages import form_page
 from common.wording import count
 from home.leaving import actions
 from home.leaving.forms import EndForm, LeavingForm, NoteForm, next_heads
+from meetings.models import ConfidentialPart
 from resources.models import SharedPerson
 
 
@@ -97,18 +98,35 @@ def _leave(request, post):
         stops=True,
         back=post.place,
         template="home/leaving/leave.html",
-        warnings=[
-            f"The invitation to be {each.job_in_text} here hasn’t been accepted yet. If you save this first, "
-            "roles in groups and open actions will pass to someone else."
-            for each in post.school.posts.of_staff().offered_to(post.user)
-            if not post.has_term
-        ],
+        warnings=[*_not_accepted_yet(post), *(_would_be_lost(post) if post.user == request.user else [])],
         post=post,
         passes_on=passes_on,
         summary=f"{count(len(passes_on), 'thing')} that will pass to the next person",
         may_see_handover=post.job in BUDGET_HOLDERS and request.user.has_perm(Permission.SCHOOL_TAKE_OVER, post.school),
         **_ending(post, by=request.user),
     )
+
+
+def _not_accepted_yet(post):
+    return [
+        f"The invitation to be {each.job_in_text} here hasn’t been accepted yet. If you save this first, "
+        "roles in groups and open actions will pass to someone else."
+        for each in post.school.posts.of_staff().offered_to(post.user)
+        if not post.has_term
+    ]
+
+
+def _would_be_lost(post):
+    """A warning for each confidential part that only the person of `post` can read. Nobody else may know of these."""
+    for part in ConfidentialPart.objects.read_only_by(post.user, groups=leaving.groups_left_with(post)):
+        if post.user.has_perm(Permission.MEETING_RECORD, part):
+            yield format_html(
+                'Only you can read a confidential part of the minutes of {}, {}. <a href="{}">Add another reader</a>, '
+                "or it will be lost.",
+                part.meeting.group,
+                dates.day(part.meeting.starts_at),
+                reverse("meetings:confidential_part", args=[part.pk]),
+            )
 
 
 def _passes_on(post):

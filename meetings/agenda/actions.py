@@ -47,8 +47,19 @@ def write(meeting, lines):
     for position, (text, minutes) in enumerate(map(_text_and_minutes, lines), start=1):
         items.append(AgendaItem(meeting=meeting, text=text, minutes=minutes, position=position))
     AgendaItem.objects.bulk_create(items)
-    waiting = AgendaItem.objects.filter(meeting__group=meeting.group).put_off().select_related("meeting")
-    waiting = [item for item in waiting if _is_next_after(meeting, item.meeting)]
+    _take_over(meeting, [item for item in _waiting_in(meeting.group) if _is_next_after(meeting, item.meeting)])
+
+
+def take_waiting(meeting):
+    """Add to the agenda of `meeting`, which has moved to a later time, what was put off at meetings now before it."""
+    _take_over(meeting, _waiting_in(meeting.group).filter(meeting__starts_at__lt=meeting.starts_at))
+
+
+def _waiting_in(group):
+    return AgendaItem.objects.filter(meeting__group=group).put_off().select_related("meeting")
+
+
+def _take_over(meeting, waiting):
     for _, of_one_meeting in groupby(waiting, key=lambda item: item.meeting_id):
         planned = list(meeting.agenda.accepted())
         for item in of_one_meeting:

@@ -24,6 +24,11 @@ class AgendaItemQuerySet(ScopedQuerySet):
         """What is accepted, in order, and then what is suggested."""
         return self.filter(put_off_at__isnull=True).order_by("position", "pk")
 
+    def prepared(self):
+        """What is accepted, and that someone brought, or added a paper or a view to."""
+        has_more = models.Q(papers__isnull=False) | models.Q(views__isnull=False)
+        return self.accepted().filter(models.Q(brought_by__isnull=False) | has_more)
+
     def not_minuted(self):
         """What was planned or suggested, and has no note, decision or action."""
         blank = models.Q(note=None) | models.Q(note__text="")

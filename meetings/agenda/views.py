@@ -101,7 +101,7 @@ def remove_item(request, item):
         None,
         act,
         title=f"Take “{item}” off the agenda?",
-        lead=why_kept,
+        lead="" if item.meeting.why_closed else why_kept,
         rows=[("Meeting", item.meeting.when), *(("Paper", paper) for paper in item.papers.all())],
         happens=[*happens, "If you remove it, its papers are deleted"],
         refusal=item.meeting.why_closed,

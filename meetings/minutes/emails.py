@@ -2,6 +2,8 @@
 
 from collections import defaultdict
 
+from django.utils import timezone
+
 from clusters.permissions.table import Permission
 from meetings.invited import invited_to, who_may_see, who_runs
 from outbox import actions as outbox
@@ -28,6 +30,13 @@ def no_longer_takes_notes(meeting, *, by):
     Email.objects.about(meeting).filter(template=TAKE_NOTES).withdraw()
     line, to = _no_notes(meeting.note_taker), who_may_see(meeting, [meeting.note_taker])
     outbox.tell(line, to=to, about=meeting, must_act=True, by=by)
+
+
+def note_taker_has_gone(meeting):
+    """Those who run `meeting`, to whom the notes now fall."""
+    line = f"{meeting.note_taker} was to take the notes, but is no longer in the group. Choose someone else"
+    day = timezone.localdate(meeting.starts_at)
+    outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, day=day, expires_at=meeting.ends_at)
 
 
 def _no_notes(person):

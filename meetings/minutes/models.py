@@ -2,7 +2,7 @@
 
 from django.conf import settings
 from django.db import models
-from django.db.models import F, Q
+from django.db.models import Count, F, Q
 from django.urls import reverse
 from django.utils import timezone
 
@@ -127,6 +127,11 @@ class ConfidentialPartQuerySet(ScopedQuerySet):
     def read_by(self, user):
         """Those that name `user` as a reader. Nobody else gets any, whatever they may do otherwise."""
         return self.filter(readers=user)
+
+    def read_only_by(self, user, *, groups):
+        """Those of `groups` that nobody else can read."""
+        own = self.filter(pk__in=self.read_by(user).values("pk"), meeting__group__in=groups)
+        return own.alias(number=Count("readers")).filter(number=1).select_related("meeting__group").order_by("pk")
 
 
 class ConfidentialPart(models.Model):

@@ -156,12 +156,17 @@ class Grid:
 
 
 def _of_former_schools(answers, schools):
-    """{(date's id, one of the ids `schools`): what it chose before it converted}, for when it's too late to ask again.
-    After a merger, the worse answer counts."""
+    """{(date's id, one of the ids `schools`): what it chose before it converted or split}, for when it's too late to
+    ask again. After a merger, the worse answer counts."""
     gone = [answer for answer in answers if answer.school_id not in schools]
-    became = Succession.objects.became({answer.school_id for answer in gone})
+    links = Succession.objects.in_place_of({answer.school_id for answer in gone})
     gone.sort(key=lambda answer: ("yes", "maybe", "no").index(answer.choice))
-    return {(each.date_id, became[each.school_id]): each.choice for each in gone if each.school_id in became}
+    return {
+        (answer.date_id, link.successor_id): answer.choice
+        for answer in gone
+        for link in links
+        if link.predecessor_id == answer.school_id
+    }
 
 
 def ruled_out_before(grid):

@@ -39,6 +39,7 @@ clusters:school_history           in   no  yes  yes yes yes yes  no   no  no    
 clusters:school_invitation        in   -   -    -   -   -   yes  -    -   -     -    -    -     -    -     -   yes
 clusters:write_to_all             in   -   -    -   no  no  yes  no   yes yes   yes  no   yes   no   no    no  yes
 clusters:start_network            in   -   -    -   no  no  no   no   yes yes   no   no   no    no   no    no  yes
+clusters:reopen_succession        in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
 clusters:succession               in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
 clusters:successions              in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
 take_out                          in   -   -    -   no  no  no   no   no  no    no   no   no    no   no    no  yes
@@ -80,6 +81,7 @@ def stage(cast):
         "clusters:invite_again": at_school.pk,
         "clusters:invite_again@group": in_group.pk,
         "clusters:school_invitation": invitation.pk,
+        "clusters:reopen_succession": succession.pk,
         "clusters:succession": succession.pk,
         "transfer": transfer.pk,
     }

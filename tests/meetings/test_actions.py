@@ -295,6 +295,18 @@ def test_reminders_follow_a_meeting_that_moves_and_end_with_one_that_is_cancelle
     assert not Reminder.objects.waiting().exists()
 
 
+@pytest.mark.parametrize("has_gone", [True, False])
+def test_the_notes_of_someone_whose_role_has_run_out_fall_to_the_organisers(cast, meeting, now, news_to, has_gone):
+    Meeting.objects.update(note_taker=cast.member)
+    cast.member.posts.update(ends_on=date(2027, 1, 1) if has_gone else None)
+    now.move_to(A_WEEK_BEFORE)
+
+    tasks.remind()
+
+    assert Meeting.objects.get().note_taker == (None if has_gone else cast.member)
+    assert any("was to take the notes" in line for line in news_to(cast.organiser)) == has_gone
+
+
 def test_the_successor_of_a_head_who_left_is_reminded(cast, meeting, now):
     now.move_to(A_WEEK_BEFORE)
     cast.member.posts.update(ends_on=date(2027, 1, 1))

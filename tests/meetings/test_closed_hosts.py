@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from clusters.models import Succession
 from meetings.tasks import warn_of_closed_hosts
@@ -49,3 +50,17 @@ def test_nobody_is_sent_elsewhere_while_the_academy_is_not_imported(cast, old):
     warn_of_closed_hosts()
 
     assert not Email.objects.exists()
+
+
+@pytest.mark.parametrize("is_confirmed", [True, False])
+def test_a_host_that_merges_away_is_warned_of_before_the_register_has_it_closed(cast, emails_to, is_confirmed):
+    old = factories.school(status="closing", closes_on=date(2026, 12, 31))
+    follows(factories.school(postcode="ZZ99 9ZZ"), old)
+    old.successions.update(confirmed_at=timezone.now() if is_confirmed else None)
+    for day in ("2026-12-31", "2027-01-14"):
+        factories.meeting(cast.cluster, cast.organiser, old, day=day)
+
+    warn_of_closed_hosts()
+
+    said = [f"{old} will have closed" in each.text and "14 January" in each.text for each in emails_to(cast.organiser)]
+    assert said == ([True] if is_confirmed else [])

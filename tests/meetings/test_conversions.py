@@ -234,3 +234,31 @@ def test_a_cancellation_reaches_those_who_are_between_the_two_schools(cast, draf
     assert f"UID:{meeting.uid}" in entry
     assert ("Ofsted" in email.text + entry) == has_moved
     assert not emails_to(leaver)[-1].subject.startswith("Cancelled:")
+
+
+@pytest.mark.parametrize("is_invited_again", [True, False])
+def test_after_a_merger_the_answer_of_whoever_stays_counts(cast, draft, convert, now, is_invited_again):
+    meeting = schedule(draft(), by=cast.organiser)
+    answers.answer(meeting, cast.moss_bank, choice="cant_come", by=cast.member)
+    answers.answer(meeting, cast.ferndale, choice="coming", by=cast.third)
+    academy = convert(cast.moss_bank)
+    convert(cast.ferndale, into=academy, moves_people=False)
+    if is_invited_again:
+        now.move_to("2027-01-04T09:00Z")
+        invite_newcomers()
+    now.move_to(DURING_THE_MEETING)
+
+    minutes.send(meeting, by=cast.organiser)
+
+    assert meeting.attendances.get(school=academy).state == "apologies"
+
+
+def test_both_schools_of_a_split_cannot_come_when_the_old_one_could_not(cast, poll, now):
+    School.objects.filter(pk=cast.moss_bank.pk).update(**CLOSED)
+    halves = [factories.school(name, opened_on=date(2027, 1, 1)) for name in ("Infants", "Juniors")]
+    links = [follows(half, cast.moss_bank) for half in halves]
+    cast.moss_bank.successions.update(link_type="Successor - Split School")
+    successions.confirm(links[0], by=cast.officer)
+    now.move_to("2027-01-11T09:00Z")
+
+    assert [answers_of(half, poll) for half in halves] == [["no", "yes"]] * 2

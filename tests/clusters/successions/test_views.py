@@ -3,6 +3,7 @@
 from datetime import date
 
 import pytest
+from django.urls import reverse
 
 from clusters.models import Post, School, Succession
 from outbox.models import Email
@@ -65,6 +66,24 @@ def test_an_officer_dismisses_it(sign_in, succession, academy, cast):
     assert "Nothing was changed" not in text(client.get(LIST))
 
 
+def test_a_dismissed_link_can_be_confirmed_after_all(sign_in, cast, old, succession, academy, news_to):
+    School.objects.filter(pk=old.pk).update(status="closed", closes_on=SUMMER)
+    client, page = sign_in(cast.officer), succession.get_absolute_url()
+    again = reverse("clusters:reopen_succession", args=[succession.pk])
+    assert "This isn’t dismissed." in text(client.get(again))
+    send(client, page, instead="yes")
+    assert "ask the council’s governance officer to decide again" in news_to(cast.member)[-1]
+    assert page in text(client.get(LIST))
+    assert again in text(client.get(page))
+
+    assert "Is Moss Bank Primary School followed by" in text(send(client, again))
+    assert not any("decide again" in line for line in news_to(cast.member))
+    send(client, page)
+
+    assert academy.memberships.get(group=cast.cluster).starts_on == AUTUMN
+    assert "This isn’t dismissed." in text(client.get(again))
+
+
 @pytest.mark.parametrize("rows", [1, 5])
 def test_the_pages_take_few_queries(sign_in, cast, old, rows):
     """The school that follows, from so many groups, was split into so many schools."""
@@ -78,7 +97,7 @@ def test_the_pages_take_few_queries(sign_in, cast, old, rows):
         factories.membership(cast.cluster, closed)
         Succession.objects.create(predecessor=closed, successor=successor, successor_urn=successor.urn)
 
-    assert [queries(sign_in(cast.officer), page) for page in (LIST, succession.get_absolute_url())] == [4, 11]
+    assert [queries(sign_in(cast.officer), page) for page in (LIST, succession.get_absolute_url())] == [5, 11]
 
 
 def test_a_school_of_a_split_that_is_not_in_the_portal_can_still_be_confirmed_later(old, academy, cast, sign_in):

@@ -111,6 +111,26 @@ def test_the_agenda_of_a_cancelled_meeting_can_wait_for_the_next(cast, draft, me
     assert lines(next_meeting) == ["Welcome", *carried]
 
 
+def test_by_default_an_agenda_that_people_have_prepared_is_kept(cast, draft, meeting, sign_in):
+    actions.accept(suggest(meeting, "Buses", by=cast.member), by=cast.organiser)
+    next_meeting = meetings.schedule(following(draft, meeting), by=cast.organiser)
+
+    client = sign_in(cast.organiser)
+    press(client, client.get(reverse("cancel_meeting", args=[meeting.pk])))
+
+    assert lines(next_meeting) == ["Transition", "Moderation", "Buses"]
+
+
+@pytest.mark.parametrize(("days", "taken"), [(1, []), (35, ["Budget"])])
+def test_a_meeting_that_moves_to_become_the_next_takes_what_waits(cast, draft, meeting, days, taken):
+    cancelled = meetings.schedule(following(draft, meeting), agenda=["Budget"], by=cast.organiser)
+    meetings.cancel(cancelled, reason="Snow", moves_agenda=True, by=cast.organiser)
+
+    move(meeting, by=cast.organiser, hours=24 * days)
+
+    assert lines(meeting) == ["Transition", "Moderation", *taken]
+
+
 @pytest.mark.parametrize("is_booked", [True, False])
 @pytest.mark.parametrize("has", ["paper", "view", "detail", "owner"])
 def test_an_agenda_that_moves_leaves_out_only_bare_repeats(cast, draft, meeting, emails_to, is_booked, has):

@@ -214,3 +214,15 @@ def test_a_deputy_who_began_after_the_meeting_is_not_offered(cast, meeting, now)
     cast.deputy.posts.update(starts_on=timezone.localdate())
 
     assert cast.deputy not in possible_readers(ConfidentialPart(meeting=meeting), by=cast.organiser)
+
+
+@pytest.mark.parametrize("has_other_reader", [True, False])
+def test_only_its_last_reader_is_warned_of_it_on_leaving(cast, minutes, sign_in, has_other_reader):
+    readers = [cast.member] if has_other_reader else []
+    empty = ConfidentialPart(meeting=minutes.meeting)
+    part = write_confidential_part(empty, title=SECRET, text="", readers=readers, by=cast.organiser)
+    leaving = reverse("end_post", args=[cast.organiser.posts.get(school=cast.brook_lane).pk])
+    link = reverse("meetings:confidential_part", args=[part.pk])
+
+    assert (link in text(sign_in(cast.organiser).get(leaving))) != has_other_reader
+    assert link not in text(sign_in(cast.officer).get(leaving))
