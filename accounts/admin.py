@@ -108,6 +108,12 @@ class UserAdmin(SupportAdmin):
                 f"If that was meant for whoever gets {earlier} now, ask them to withdraw it and invite them again."
             )
             self.message_user(request, warning, messages.WARNING)
+        for grant in user.grants_received.not_ended().for_listing():
+            warning = (
+                f"{grant.granted_by} has let this account read {grant.subject}, as “{grant.reader}”. "
+                f"If that was meant for whoever gets {earlier} now, ask them to stop it and give it again."
+            )
+            self.message_user(request, warning, messages.WARNING)
 
     @admin.action(description="Close the accounts", permissions=["change"])
     def close_accounts(self, request, chosen):

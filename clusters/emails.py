@@ -114,8 +114,8 @@ def successor_awaited(membership, *, by):
         outbox.tell(_until_confirmed(membership), to=to, about=group, by=by)
 
 
-def take_back_successor_awaited(school):
-    for membership in school.memberships.select_related("group"):
+def take_back_successor_awaited(memberships):
+    for membership in memberships.select_related("group"):
         outbox.take_back(_until_confirmed(membership), about=membership.group)
 
 

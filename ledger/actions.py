@@ -290,7 +290,7 @@ def _make_final(invoice, recharges, *, by, posting_on=None):
         closed = dates.day(terms.closed_until)
         raise ValidationError(f"The books are closed up to {closed}. Choose a later posting date.", code="posting_on")
     issue_recharges(invoice, recharges, terms)
-    move(invoice, by=by)
+    move(invoice, on=posting_on, by=by)
     invoice.issued_at, invoice.issued_by, invoice.posting_on = timezone.now(), by, posting_on
     invoice.save(update_fields=["issued_at", "issued_by", "posting_on"])
 

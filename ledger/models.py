@@ -302,6 +302,11 @@ class SharedInvoice(models.Model):
         return self.vat_pence - self.subsidy_vat_pence
 
     @property
+    def for_fund_pence(self):
+        """What goes into a fund by it or, if negative, out of one."""
+        return self.gross_pence if self.into_fund_id else -self.subsidy_net_pence
+
+    @property
     def total(self):
         """ "£1,250.00 plus £250.00 VAT"; empty for a correction that only shares it differently."""
         if self.corrects_id and not (self.net_pence or self.vat_pence):

@@ -40,7 +40,7 @@ from meetings.terms import closures
 
 HEADER = ["Number", "Credits or corrects", "What was bought", "Status", "Invoice date", "Posting date"]
 HEADER += ["CFR code", "Supplier", "Invoice number", "Net", "VAT", "Total", "Split", "Decision"]
-HEADER += ["Added by", "Issued by", "Why it cancels or corrects"]
+HEADER += ["Added by", "Issued by", "Why it cancels or corrects", "Fund", "Into the fund"]
 
 CORRECT_INSTEAD = "If the cost or a share is wrong, whoever added it or manages the group’s money can correct it."
 HAS_CLOSED = "{} has closed, so nobody there is told. Settle any payment or refund with its council or trust."
@@ -95,10 +95,10 @@ def accounts_xlsx(request, group):
 
 
 def _rows(group):
-    joined = ("decision", "cancels", "corrects", "drafted_by", "issued_by")
+    joined = ("decision", "cancels", "corrects", "drafted_by", "issued_by", "into_fund", "from_fund")
     invoices = SharedInvoice.objects.of_group(group).for_listing().select_related(*joined).order_by("-pk")
     for invoice in with_status(invoices):
-        earlier = invoice.cancels or invoice.corrects
+        earlier, fund = invoice.cancels or invoice.corrects, invoice.into_fund or invoice.from_fund
         amounts = [exports.amount(pence) for pence in (invoice.net_pence, invoice.vat_pence, invoice.gross_pence)]
         yield [
             invoice.number,
@@ -116,6 +116,8 @@ def _rows(group):
             str(invoice.drafted_by),
             str(invoice.issued_by or ""),
             invoice.reason,
+            str(fund or ""),
+            exports.amount(invoice.for_fund_pence) if fund and invoice.is_issued else None,
         ]
 
 

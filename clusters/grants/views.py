@@ -51,7 +51,7 @@ def invite_reader_again(request, grant):
         lambda _: actions.resend(grant, by=request.user),
         title=f"Invite {grant.reader} again",
         lead=f"They were invited to read {grant.subject}.",
-        happens=[f"A new email goes to {grant.to_person.email}. They should use the link in that one"],
+        happens=[f"A new email goes to {grant.address or 'them'}. They should use the link in that one"],
         button="Send the invitation again",
         refusal=f"This ended on {dates.day(grant.ends_on)}." if grant.is_over else grant.group.why_closed,
         done="The invitation is on its way.",

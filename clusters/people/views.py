@@ -328,6 +328,7 @@ def join(request):
         return login.login(request, redirect_url=grant and grant.page)
 
     post = actions.post_of(opened)
+    refusal = (post.problem or members.why_not_in_force(post)) if post else actions.why_too_late(opened)
     inviter = f"{opened.invited_by} invites you" if opened.invited_by else "You are invited"
     response = form_page(
         request,
@@ -335,7 +336,7 @@ def join(request):
         accept,
         title=f"Join {settings.PORTAL_NAME}",
         lead=f"{inviter} as {opened.purpose}.",
-        about="accounts/_join_with_organisation.html" if settings.ORGANISATIONS else "",
+        about="accounts/_join_with_organisation.html" if settings.ORGANISATIONS and not refusal else "",
         happens=[
             f"You’ll sign in with the email address {opened.email}",
             f"You can accept until {actions.accept_until(opened)}",
@@ -345,7 +346,8 @@ def join(request):
             str(opened.pk),
             "You’ve opened another invitation since. This is that one. Use the email’s link for the other.",
         ),
-        refusal=(post.problem or members.why_not_in_force(post)) if post else actions.why_too_late(opened),
+        refusal=refusal,
+        is_for_role=bool(post),
         button="Accept and join",
         done=lambda _: f"Welcome, {request.user}. You have joined {settings.PORTAL_NAME}.",
         back="home",

@@ -114,7 +114,7 @@ def confirm(succession, *, on=None, people=(), by):
     if school.closes_on:
         leave_time_to_finish(school, max(min(days.values()), school.closes_on))
     school.successions.undecided().exclude(successor=None).update(confirmed_at=timezone.now(), decided_by=by)
-    emails.take_back_successor_awaited(school)
+    emails.take_back_successor_awaited(school.memberships.filter(group__authority=school.authority_id))
     new = listed([each.name_beside(school) for each in days])
     history.record(f"confirmed that {new} follows {school}", by=by, school=school)
 
@@ -130,7 +130,7 @@ def dismiss(succession, *, by):
     succession.save(update_fields=["dismissed_at", "decided_by"])
     history.record(text, by=by, school=school)
     if not school.successions.undecided().exists():
-        emails.take_back_successor_awaited(school)
+        emails.take_back_successor_awaited(school.memberships.all())
     if school.is_closed and school.closes_on and not _awaited_successors([school]):
         ending = list(school.memberships.not_ended().select_related("group").order_by("pk"))
         for membership in ending:

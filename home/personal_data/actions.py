@@ -129,6 +129,8 @@ def _emails_to_addresses(user):
     """Emails that went to an address of the person, perhaps an earlier one, and not to their account: invitations, and
     the news that their address has changed."""
     invited = Q(template="clusters/people/emails/invitation", about__in=[label_of(post) for post in user.posts.all()])
+    grants = [label_of(grant) for grant in user.grants_received.all()]
+    invited |= Q(template="clusters/grants/emails/invitation", about__in=grants)
     notices = ["account/email/email_changed", "account/email/email_corrected"]
     changed = Q(template__in=notices, body__regex=by_itself(str(as_typed(user.email))))
     changed &= ~Q(address=user.email)  # that went to whoever had the address before them

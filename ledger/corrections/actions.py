@@ -26,6 +26,7 @@ from ledger.shares.lines import new_shares, save_lines, with_payers
 from ledger.vat import cost_of
 
 ADD_AGAIN = "Cancel and credit it instead, then add it again."
+ROUNDING_PENCE = 10
 
 
 @dataclass
@@ -81,10 +82,9 @@ def totals_now(invoice):
 
 def differences(invoice, totals, parts, before):
     """The Shares, not saved, that turn those `before` into `totals`, (net, VAT), shared by `parts`: one for each school
-    that shares or shared something. Raises ValidationError if nothing would change, or a fund pays more than that."""
-    if invoice.from_fund_id and (totals[0] < invoice.subsidy_net_pence or totals[1] < invoice.subsidy_vat_pence):
-        part = f"{pounds(invoice.subsidy_net_pence)} plus {pounds(invoice.subsidy_vat_pence)} VAT"
-        raise ValidationError(f"{invoice.from_fund} pays {part} of this, so it can’t be less. {ADD_AGAIN}")
+    that shares or shared something. Raises ValidationError if nothing would change, or a fund's part would."""
+    if invoice.from_fund_id:
+        _refuse_change_to_fund(invoice, *totals)
     corrected = copy.copy(invoice)
     corrected.net_pence, corrected.vat_pence = totals
     nothing = (0, 0) if any(isinstance(part, tuple) for part in parts.values()) else 0
@@ -96,6 +96,19 @@ def differences(invoice, totals, parts, before):
     if not any(line.net_pence or line.vat_pence for line in lines):
         raise ValidationError("These figures don’t change any shares. Change something, or go back.")
     return lines
+
+
+def _refuse_change_to_fund(invoice, net, vat):
+    """A correction leaves the fund's part as it is. At another rate of VAT, the schools would pay the difference on
+    that part too."""
+    fund, part = invoice.from_fund, invoice.subsidy_net_pence
+    if net < part:
+        by_hand = f"Correct it to {pounds(part)}. When the rest has been paid back to the fund, enter that there."
+        advice = by_hand if last_correction(invoice) else ADD_AGAIN
+        raise ValidationError(f"{fund} pays {pounds(part)} of this, so it can’t be less. {advice}")
+    vat_on_part = allocate(vat, {"fund": part, "schools": net - part})["fund"]
+    if vat < invoice.subsidy_vat_pence or abs(vat_on_part - invoice.subsidy_vat_pence) > ROUNDING_PENCE:
+        raise ValidationError(f"{fund} pays part of this, so you can’t correct its rate of VAT. {ADD_AGAIN}")
 
 
 def who_is_asked(invoice, totals, lines):

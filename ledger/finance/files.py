@@ -173,6 +173,8 @@ def file_of(school, recharges, *, layout="", columns=(), has_own_codes=True):
     rows = [Row(recharge, school, codes, earlier.get(recharge)) for recharge in recharges]
     if layout == "xero":
         rows = [row for row in rows if row.is_creditor and row.recharge.payable_pence > 0]
+    elif layout in LAYOUTS:
+        rows = [row for row in rows if row.recharge.payable_pence]  # a journal of VAT alone moves nothing
     known = columns_for(school)
     cells = dict(known[name] for name in columns or USUAL if name in known)
     cells = LAYOUTS[layout][1] if layout in LAYOUTS else cells

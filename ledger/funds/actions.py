@@ -56,15 +56,12 @@ def left_in(fund):
     return fund.unpromised()
 
 
-def move(invoice, *, by):
-    """Bring the total of a fee into its fund, or what a fund pays of `invoice` out of it, in the caller's transaction.
-    Raises ValidationError if the fund hasn't enough."""
-    fund, pence = invoice.from_fund_id, -invoice.subsidy_net_pence
-    if invoice.into_fund_id:
-        fund, pence = invoice.into_fund_id, invoice.gross_pence
-    if pence:
-        fund = _locked(fund, taking=-pence, besides=invoice)
-        FundLine.objects.create(fund=fund, invoice=invoice, text=invoice.title, amount_pence=pence, entered_by=by)
+def move(invoice, *, on, by):
+    """Bring the total of a fee into its fund, or what a fund pays of `invoice` out of it, on the posting date `on` and
+    in the caller's transaction. Raises ValidationError if the fund hasn't enough."""
+    if pence := invoice.for_fund_pence:
+        fund = _locked(invoice.into_fund_id or invoice.from_fund_id, taking=-pence, besides=invoice)
+        fund.lines.create(invoice=invoice, text=invoice.title, amount_pence=pence, entered_on=on, entered_by=by)
 
 
 def _locked(fund_id, *, taking, besides=None):

@@ -101,7 +101,10 @@ def _carries_others(recharge):
 
 def _how_to_move(journal):
     if journal.is_bank_transfer:
-        return f"The fund pays this amount, without VAT.\n{where_to_pay(journal)}".strip()
+        if journal.is_cancelled and not journal.left_pence:
+            return ""
+        pays = f"{journal.payer} pays this back to the fund" if journal.is_credit else "The fund pays this amount"
+        return f"{pays}, without VAT.\n{where_to_pay(journal)}".strip()
     return councils_differ(journal) or BY_JOURNAL
 
 

@@ -52,9 +52,9 @@ def _nobody_to_remind(school, recharges):
 
 
 def group_pay_to_changed(terms, before, *, by):
-    """Its members and those who manage its money hear of it, and former members that still owe a fee. Also
+    """Its members and those who manage its money hear of it, and former members that still owe a fund. Also
     once the group has closed: a fee can still be issued then."""
-    owed = Recharge.objects.of_group(terms.group).filter(creditor_fund__isnull=False, left_pence__gt=0)
+    owed = Recharge.objects.of_group(terms.group).payable_to_funds()
     to = [*members.budget_holders(members.member_schools(terms.group)), *people_with(MONEY_MANAGERS, on=terms.group)]
     _pay_to_changed(terms.group, before, terms.pay_to, owed=owed, to=to, by=by)
 

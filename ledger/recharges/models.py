@@ -122,6 +122,12 @@ class RechargeQuerySet(ScopedQuerySet):
             Q(debtor_fund__isnull=False, left_pence__gt=0) | Q(creditor_fund__isnull=False, left_pence__lt=0)
         )
 
+    def payable_to_funds(self):
+        """What a fund is to be paid, or to get back."""
+        return self.filter(
+            Q(creditor_fund__isnull=False, left_pence__gt=0) | Q(debtor_fund__isnull=False, left_pence__lt=0)
+        )
+
     def payable_by_funds_of(self, groups):
         return self.payable_by_funds().filter(invoice__group__in=groups)
 

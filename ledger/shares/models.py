@@ -136,9 +136,10 @@ class ShareQuerySet(LineQuerySet):
         return self.select_related("school", "agreement").only(*own, *answer)
 
     def promised_in(self, year):
-        """Shares that were asked for or agreed before the end of `year`, of what is delivered after it."""
+        """Shares that were asked for, agreed or issued before the end of `year`, of what is delivered after it."""
         promised = Q(invoice__asked_at__date__lt=year.ends_on) | Q(agreement__agreed_at__date__lt=year.ends_on)
-        return self.alias(day=DELIVERED_ON).filter(STANDS, promised, day__gte=year.ends_on).not_issued_in(year)
+        promised |= Q(invoice__posting_on__lt=year.ends_on)
+        return self.alias(day=DELIVERED_ON).filter(STANDS, promised, day__gte=year.ends_on)
 
     def agreed_by_silence(self):
         """Shares issued in the last 12 months, and not cancelled, that the school was asked about and didn't answer."""

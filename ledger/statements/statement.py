@@ -125,12 +125,21 @@ class Statement:
     @property
     def commitments(self):
         """Shares that schools were asked to agree in the year, of what comes after it."""
+        return [share for share in self._delivered_later if share not in self.prepayments]
+
+    @cached_property
+    def prepayments(self):
+        """Shares that were issued by the end of the year, of what comes after it."""
+        return [each for each in self._delivered_later if (each.invoice.posting_on or date.max) < self.year.ends_on]
+
+    @cached_property
+    def _delivered_later(self):
         return self._with_cost(Share.objects.of_school(self.school).promised_in(self.year))
 
     def _with_cost(self, shares):
         shares = shares.exclude(net_pence=0, vat_pence=0).select_related("invoice__group").order_by("invoice_id")
         of_invoice = ("invoice__title", "invoice__asked_at", "invoice__issued_at", "invoice__corrects")
-        of_invoice += ("invoice__cancels", "invoice__group__name")
+        of_invoice += ("invoice__cancels", "invoice__posting_on", "invoice__group__name")
         found = list(shares.only("school", "net_pence", "vat_pence", *of_invoice))
         for share in found:
             share.school = self.school

@@ -12,6 +12,7 @@ from clusters.models import Group, School, Succession
 from clusters.successions.pupils import fill_in_pupils
 from common import constraints, editing
 from common.money import pounds
+from common.wording import cut
 from ledger import actions as ledger
 from ledger.funds.actions import open_fund
 from ledger.models import Fund, Share, SharedInvoice
@@ -189,5 +190,5 @@ def _invoice(fee, bill, decision, *, by):
         weights_source=fee.rates[:200],
         weights_on=bill.counted_on,
         decision=decision,
-        into_fund=fund or open_fund(Fund(group=fee.group, name="Partnership fund"), by=by),
+        into_fund=fund or open_fund(Fund(group=fee.group, name=f"{cut(str(fee.group), 115)} fund"), by=by),
     )

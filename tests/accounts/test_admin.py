@@ -14,7 +14,7 @@ from django.utils import timezone
 
 from accounts import actions
 from accounts.models import Invitation, User
-from clusters.models import Post
+from clusters.models import Grant, Post
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from home.personal_data.actions import erase
@@ -326,3 +326,12 @@ def test_support_reads_that_a_successors_invitation_stays_with_the_freed_account
     assert f"If that was meant for whoever gets {earlier} now, ask them to withdraw it" in page.text
     notice = Email.objects.get(template="account/email/email_corrected").text
     assert "This is for Ann Lee. If the mailbox has passed to you, ignore it" in notice
+
+
+def test_support_reads_that_access_stays_with_the_freed_account(cast, sign_in, support):
+    earlier = cast.member.email
+    Grant.objects.create(group=cast.governors, what="accounts", to_person=cast.member, granted_by=cast.officer)
+
+    page = sign_in(support).post(page_of(cast.member), {"email": "left@left.invalid", "name": "Ann Lee"}, follow=True)
+
+    assert f"If that was meant for whoever gets {earlier} now, ask them to stop it" in page.text

@@ -65,7 +65,7 @@ def test_fees_dont_go_into_money_that_is_to_be_awarded(cast):
 
     fee = fees.collect(cast.partnership, year=2026, seen_pence=30_000, by=cast.lead)
 
-    assert fee.invoice.into_fund.name == "Partnership fund"
+    assert fee.invoice.into_fund.name == f"{fee.group} fund"
 
 
 def test_a_request_that_cant_wait_still_cant_after_the_panels_question(cast, sign_in):

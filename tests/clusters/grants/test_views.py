@@ -6,6 +6,7 @@ from datetime import timedelta
 import pytest
 import time_machine
 from django.core.exceptions import ValidationError
+from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
@@ -15,10 +16,12 @@ from clusters.grants import actions
 from clusters.models import Grant, HistoryLine
 from clusters.people import actions as people
 from clusters.permissions.table import Permission
+from home.personal_data.actions import erase
 from outbox.models import Email, News
 from outbox.rendering import text_of
 from tests import factories
 from tests.pages import press, queries, send, text, words
+from tests.test_a_new_address import changes_address
 from tests.together import at_once
 
 
@@ -285,3 +288,20 @@ def test_an_auditor_finds_the_contracts_from_the_accounts(cast, sign_in):
     accounts = sign_in(cast.of_partnership.auditor).get(reverse("ledger:accounts", args=[cast.partnership.slug]))
 
     assert reverse("resources:contracts", args=[cast.partnership.slug]) in text(accounts)
+
+
+def test_nobody_learns_a_readers_later_address_and_erasing_them_removes_the_first(cast, give, page, sign_in):
+    grant, browser = give(email="ann@firm.example", name="Ann"), sign_in(cast.organiser)
+    token = re.search(r"/account/invitation/[^/]+/", text_of(Email.objects.get(address="ann@firm.example").body))[0]
+    visitor = Client()
+    press(visitor, visitor.get(token, follow=True), name="Ann Auditor", password=factories.PASSWORD)
+    reader = User.objects.get(email="ann@firm.example")
+    assert reader.email in text(browser.get(page))
+
+    changes_address(reader, "ann@home.example")
+
+    assert reader.email == "ann@home.example"
+    for url in (page, reverse("clusters:invite_reader_again", args=[grant.pk])):
+        assert reader.email not in text(browser.get(url))
+    erase(reader)
+    assert "ann@firm.example" not in text(browser.get(reverse("outbox:sent")))

@@ -162,3 +162,18 @@ def test_a_group_of_another_council_hears_that_it_must_invite_the_academy(cast, 
         actions.end_memberships([old], report=Report(), by=cast.officer)
 
     assert news_to(organiser)[-1].endswith("until the group has invited that school and it has joined")
+
+
+def test_confirming_leaves_the_warning_about_another_councils_group(cast, news_to):
+    old, last_day = cast.moss_bank, date(2026, 12, 31)
+    School.objects.filter(pk=old.pk).update(status="closed", closes_on=last_day)
+    old.refresh_from_db()
+    factories.cluster("Border cluster", old, area=cast.far_away.authority)
+    link = follows(factories.school("Moss Bank Academy", opened_on=last_day + timedelta(days=1)), old)
+    with transaction.atomic():
+        actions.end_memberships([old], report=Report(), by=cast.officer)
+
+    actions.confirm(link, by=cast.officer)
+
+    [warning] = [line for line in news_to(cast.member) if "none of this group’s emails" in line]
+    assert warning.endswith("until the group has invited that school and it has joined")

@@ -1,6 +1,7 @@
 """A wrong amount, a school that joins late or withdraws: only the differences are issued."""
 
 from decimal import Decimal
+from functools import partial
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -215,12 +216,24 @@ def fund(seven):
     return fund
 
 
-@pytest.mark.parametrize("totals", [(30_000, 25_000), (125_000, 0)])
-def test_a_correction_does_not_go_below_what_a_fund_pays(seven, fund, totals):
+def test_a_correction_does_not_go_below_what_a_fund_pays(seven, fund, steward):
     invoice = seven.issued(from_fund=fund, subsidy_net_pence=60_000)
+    lower = partial(correct, invoice, parts=seven.parts, reason="Too much", by=seven.organiser)
 
-    with pytest.raises(ValidationError, match=r"Training fund pays £600\.00 plus £120\.00 VAT of this"):
-        correct(invoice, totals=totals, parts=seven.parts, reason="Too much", by=seven.organiser)
+    with pytest.raises(ValidationError, match=r"Training fund pays £600\.00 of this.* Cancel and credit it"):
+        lower(totals=(30_000, 6_000))
+    actions.issue(actions.ask(lower(totals=(90_000, 18_003)), by=seven.organiser), by=steward)
+    with pytest.raises(ValidationError, match=r"Correct it to £600\.00\. When the rest has been paid back"):
+        lower(totals=(30_000, 6_000))
+    assert lower(totals=(60_000, 12_000)).net_pence == -30_000
+
+
+@pytest.mark.parametrize(("before", "after"), [(0, 25_000), (25_000, 12_500), (25_000, 0)])
+def test_schools_are_not_charged_or_credited_the_vat_on_a_funds_part(seven, fund, before, after):
+    invoice = seven.issued(from_fund=fund, subsidy_net_pence=60_000, vat_pence=before)
+
+    with pytest.raises(ValidationError, match="Training fund pays part of this, so you can’t correct its rate of VAT"):
+        correct(invoice, totals=(125_000, after), parts=seven.parts, reason="VAT", by=seven.organiser)
 
 
 def test_a_correction_does_not_move_a_funds_money_between_two_schools_that_paid_the_supplier(seven, fund):

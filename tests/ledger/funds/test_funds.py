@@ -1,22 +1,28 @@
 """A group's fund: fees go in, money comes out, and it is never overdrawn."""
 
+import csv
+import io
+from datetime import date
+
 import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
+from django.utils import timezone
 
 from clusters.models import HistoryLine, School
 from clusters.permissions.table import Job
 from ledger import actions, home
 from ledger.corrections.actions import correct
+from ledger.finance.files import file_of
 from ledger.funds.actions import enter
-from ledger.models import Fund, SharedInvoice
+from ledger.models import Fund, Recharge, SharedInvoice
 from ledger.payments import actions as payments
 from ledger.shares.actions import agree
 from outbox.models import label_of
 from tests import factories
 from tests.ledger.pages import page
 from tests.ledger.recharges.test_recharges import let_it_be_late, on_paper
-from tests.pages import press, queries, send, words
+from tests.pages import press, queries, send, submit, words
 
 TAKEN_OUT = {"vat_pence": 0, "split": "exact"}
 
@@ -210,6 +216,13 @@ def test_a_fund_and_an_academy_pay_each_other_by_bank(seven, steward, helped, si
     refund = actions.cancel(owed.invoice, reason="Wrong", by=seven.heads[1]).recharges.get(debtor_fund=owed.debtor)
 
     assert "Ask the organisers of East cluster how to pay the refund." in words(head.get(refund.get_absolute_url()))
+    assert f"{academy} pays this back to the fund" in on_paper(refund)
+    assert "The fund pays" not in on_paper(refund) + on_paper(Recharge.objects.get(pk=owed.pk))
+
+    academy.memberships.update(ends_on=timezone.localdate())
+    submit(sign_in(seven.organiser), "ledger:terms", seven.cluster.slug, pay_to="66-66-66 66666666")
+
+    assert emails_to(seven.heads[1])[-1].subject == "East cluster has changed how you pay it"
 
 
 def test_the_only_manager_of_a_fund_does_not_use_up_the_days_reminder(seven, helped, sign_in):
@@ -221,3 +234,32 @@ def test_the_only_manager_of_a_fund_does_not_use_up_the_days_reminder(seven, hel
     )
 
     assert "Only you manage Training fund." in said
+
+
+def test_a_fund_and_the_groups_file_show_what_it_paid_on_the_posting_date(seven, sign_in):
+    fund = seven.fund()
+    seven.issued(title="Fee", into_fund=fund, net_pence=70_000, vat_pence=0, split="equal")
+    coach = seven.agreed(title="Coach", from_fund=fund, subsidy_net_pence=40_000)
+    seven.asked(title="Not issued", from_fund=fund, subsidy_net_pence=10_000)
+
+    actions.issue(coach, posting_on=date(2026, 10, 31), by=seven.organiser)
+
+    assert fund.lines.get(invoice=coach).entered_on == date(2026, 10, 31)
+    file = sign_in(seven.organiser).get(page("accounts_csv", seven.cluster)).content.decode("utf-8-sig")
+    rows = [(row["Fund"], row["Into the fund"]) for row in csv.DictReader(io.StringIO(file))]
+    assert rows == [("Training fund", amount) for amount in ("", "-400.00", "700.00")]
+
+
+@pytest.mark.parametrize("layout", ["journal", "arbor"])
+def test_a_journal_of_nothing_is_in_no_file(seven, layout):
+    first, second, *_ = seven.schools
+    fund = seven.fund()
+    enter(fund, pence=100_000, text="Opening balance", by=seven.organiser)
+    paid = {"net_pence": 120_000, "vat_pence": 12_000, "payers": {first: (60_000, 12_000), second: (60_000, 0)}}
+    invoice = seven.issued(parts=dict.fromkeys(seven.schools[:4], 1), from_fund=fund, subsidy_net_pence=40_000, **paid)
+    recharges = invoice.recharges.of_school(first).for_statement()
+    assert any(not each.payable_pence for each in recharges)
+
+    _, rows = file_of(first, recharges, layout=layout)
+
+    assert len(rows) == sum(bool(each.payable_pence) for each in recharges)

@@ -246,6 +246,17 @@ def old_year(seven):
     return Statement(seven.schools[1], Year(date(2026, 4, 1)))
 
 
+def test_what_is_issued_before_the_year_of_its_delivery_is_a_prepayment(seven, sign_in):
+    invoice = seven.agreed(delivered_on=date(2027, 6, 1))
+    assert (len(old_year(seven).commitments), old_year(seven).prepayments) == (1, [])
+
+    actions.issue(invoice, by=seven.organiser)
+
+    assert (old_year(seven).commitments, len(old_year(seven).prepayments)) == ([], 1)
+    shown = sign_in(seven.heads[1]).get(page("statement", seven.schools[1]))
+    assert "Prepayments: already issued, delivered after this year" in words(shown)
+
+
 def test_what_was_cancelled_is_no_commitment(seven, for_june):
     assert len(old_year(seven).commitments) == 1
 

@@ -58,7 +58,7 @@ def test_a_school_reminds_the_lead_of_a_late_refund(cast, refund, sign_in, now, 
 
     said = words(send(sign_in(cast.organiser), reverse("ledger:owed") + "?show=owed", remind=refund.pk))
 
-    assert "We’re reminding Partnership fund." in said
+    assert f"We’re reminding {cast.partnership} fund." in said
     assert emails_to(cast.lead)[-1].subject == "£100.00 is overdue"
     assert at("group_owed", cast.partnership) in emails_to(cast.lead)[-1].body
 
