@@ -376,13 +376,18 @@ def _add(group, school, *, starts_on, by):
         membership = Membership(group=group, school=school, starts_on=starts_on, added_at=timezone.now())
     membership.accepted_at = (membership.accepted_at or timezone.now()) if leads(school, by) else None
     constraints.save(membership)
+    stop_inviting(group, school)
+    text = f"put {school} in {group} from {dates.day(starts_on)}"
+    history.record(text, by=by, group=group, school=school, about=group)
+    return membership
+
+
+def stop_inviting(group, school):
+    """Withdraw the invitation of `school`, which has come into `group` another way. The caller has locked the group."""
     invitations = SchoolInvitation.objects.unanswered().filter(group=group, school=school)
     for invitation in invitations:
         outbox.withdraw(about=invitation)
     invitations.update(withdrawn_at=timezone.now())
-    text = f"put {school} in {group} from {dates.day(starts_on)}"
-    history.record(text, by=by, group=group, school=school, about=group)
-    return membership
 
 
 def _invite(group, schools, *, starts_on, by):

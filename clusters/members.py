@@ -1,12 +1,14 @@
 """Who is in a group. Nobody is entered as a member: it follows from memberships and posts, day by day."""
 
 from collections import defaultdict
+from datetime import timedelta
 from functools import reduce
 from itertools import chain
 from operator import or_
 
 from django.core.exceptions import NON_FIELD_ERRORS, PermissionDenied, ValidationError
-from django.db.models import F, Q
+from django.db.models import Exists, OuterRef, Q
+from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from accounts.models import User
@@ -97,10 +99,11 @@ def seated_posts(group, day=None, *, schools=None):
 
 
 def posts_at_closure(group):
-    """The posts that people had at schools of `group` when these closed, and so left it."""
-    ended = Membership.objects.filter(group=group, ended_with_school=True, ends_on__lte=timezone.localdate())
-    until_then = Q(ends_on=None) | Q(ends_on__gte=F("school__closes_on"))
-    return Post.objects.accepted().filter(until_then, school__in=ended.values("school"))
+    """The posts that people had at schools when these closed or converted, and so left `group`, in the last year."""
+    today = timezone.localdate()
+    ended = group.memberships.filter(ended_with_school=True, ends_on__range=(today - timedelta(days=365), today))
+    until_then = ended.filter(school=OuterRef("school"), ends_on__lte=Coalesce(OuterRef("ends_on"), today))
+    return Post.objects.accepted().filter(Exists(until_then), school__in=ended.values("school"))
 
 
 def seated_and_told(group, schools=None):

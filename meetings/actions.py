@@ -73,6 +73,7 @@ def put_in_diary(meeting, *, agenda=(), said=None, by):
     with constraints.checked(Meeting):
         meeting.save()
     agenda_actions.write(meeting, agenda)
+    agenda_actions.take_waiting(meeting, is_new=True)
     _plan_reminders(meeting)
     if own := school_counted_in(meeting.group_id, by):
         _keep_answer(meeting, own, Answer.Choice.COMING, by=by)
@@ -229,7 +230,6 @@ def remind(meeting):
         emails.reminder(meeting, to=_by_answer(meeting)[1])
     if meeting.note_taker and not takes_part(meeting.note_taker, meeting):  # a term has run out, or a school has closed
         minutes_emails.note_taker_has_gone(meeting)
-        Meeting.objects.filter(pk=meeting.pk).update(note_taker=None, version=F("version") + 1)
 
 
 @transaction.atomic

@@ -64,7 +64,9 @@ def _tell_closed_schools(meeting):
             "meetings/emails/cancelled_after_closure",
             to=people - set(invited_to(meeting).people),
             about=meeting,
-            each=lambda user: {"attachments": [calendars.invitation(event, to=user)]},
+            each=lambda user: {
+                "attachments": [calendars.invitation(event, to=user, replies_to=reply_address(meeting, user))]
+            },
             expires_at=meeting.ends_at,
             meeting=meeting,
         )

@@ -31,7 +31,9 @@ def invitation(grant, *, token, by):
         "clusters/grants/emails/invitation",
         to=grant.to_person.email,
         about=grant,
-        by=by,
+        by=by if grant.typed_address else None,  # or "Emails sent on your behalf" would show their new address
+        reply_to=by.email,
+        inviter=by,
         may_repeat=True,  # someone asked for it to be sent again
         expires_at=timezone.now() + settings.INVITATION_LIFETIME,
         grant=grant,

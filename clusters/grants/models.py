@@ -85,16 +85,17 @@ class Grant(Dated, models.Model):
     @property
     def reader(self):
         """The group by its name, a person by the name that was typed: their own would tell whether they have joined."""
-        return str(self.to_group) if self.to_group_id else self.name or self._typed_address or "One person"
+        return str(self.to_group) if self.to_group_id else self.name or self.typed_address or "One person"
 
     @property
     def address(self):
-        """The address that was typed. Empty for a group, if it's no longer theirs, and if `reader` shows it."""
-        return self._typed_address if self.to_person_id and self.name else ""
+        """The `typed_address` to show below `reader`. Empty for a group, and if `reader` shows it."""
+        return self.typed_address if self.to_person_id and self.name else ""
 
     @property
-    def _typed_address(self):
-        """Anyone can be given access without being asked, so nobody learns their later addresses by it."""
+    def typed_address(self):
+        """The person's address, or empty once it has changed. Anyone can be given access without being asked, so nobody
+        may learn their later addresses by it."""
         person = self.to_person
         is_new = person.email_changed_at and timezone.localdate(person.email_changed_at) >= self.starts_on
         return "" if is_new or person.email.endswith((ERASED, FREED)) else person.email

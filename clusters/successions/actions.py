@@ -146,7 +146,7 @@ def dismiss(succession, *, by):
 
 @transaction.atomic
 def reopen(succession, *, by):
-    """Undo `dismiss`, so that it can be confirmed after all. Until then, memberships that have ended stay so."""
+    """Undo `dismiss`, so that it can be confirmed after all."""
     dismissed = Succession.objects.dismissed().filter(pk=succession.pk)
     if dismissed.update(dismissed_at=None, decided_by=None):
         school = succession.predecessor

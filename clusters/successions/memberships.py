@@ -23,6 +23,7 @@ def join(successor, old, day, *, by):
         _end_no_later(held, old, starts_on, by=by)
         return None
     new = Membership.objects.create(school=successor, group=old.group, starts_on=starts_on, ends_on=ends_on)
+    groups.stop_inviting(old.group, successor)
     _note_place_taken(successor, old, starts_on, by=by)
     if ends_on and not old.group.closed_at:
         emails.leaves_as_planned(successor, old, new.last_day, by=by)

@@ -73,7 +73,13 @@ def reopen_succession(request, succession):
         lambda _: actions.reopen(succession, by=request.user),
         title=f"Decide again whether {succession.new_name} follows {succession.predecessor}?",
         lead=_who_decided(succession),
-        happens=["It goes back on your list, to confirm or dismiss", "Nothing moves until you confirm it"],
+        happens=[
+            "It goes back on your list, to confirm or dismiss",
+            "The new school doesn’t take the old one’s place in any group until you confirm it"
+            if succession.successor
+            else "From the next import until the new school is in the portal, the old one is in its groups again",
+            "Roles in groups that have ended meanwhile don’t come back. Invite those people again",
+        ],
         refusal="" if succession.dismissed_at else "This isn’t dismissed.",
         button="Decide again",
         done="You can now confirm it, or dismiss it again.",

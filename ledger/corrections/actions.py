@@ -83,7 +83,7 @@ def totals_now(invoice):
 def differences(invoice, totals, parts, before):
     """The Shares, not saved, that turn those `before` into `totals`, (net, VAT), shared by `parts`: one for each school
     that shares or shared something. Raises ValidationError if nothing would change, or a fund's part would."""
-    if invoice.from_fund_id:
+    if invoice.from_fund_id and totals != totals_now(invoice):
         _refuse_change_to_fund(invoice, *totals)
     corrected = copy.copy(invoice)
     corrected.net_pence, corrected.vat_pence = totals
@@ -103,12 +103,14 @@ def _refuse_change_to_fund(invoice, net, vat):
     that part too."""
     fund, part = invoice.from_fund, invoice.subsidy_net_pence
     if net < part:
-        by_hand = f"Correct it to {pounds(part)}. When the rest has been paid back to the fund, enter that there."
+        by_hand = "If more is refunded, pay that back to the fund outside the portal, and enter it on the fund’s page."
         advice = by_hand if last_correction(invoice) else ADD_AGAIN
         raise ValidationError(f"{fund} pays {pounds(part)} of this, so it can’t be less. {advice}")
     vat_on_part = allocate(vat, {"fund": part, "schools": net - part})["fund"]
-    if vat < invoice.subsidy_vat_pence or abs(vat_on_part - invoice.subsidy_vat_pence) > ROUNDING_PENCE:
+    if abs(vat_on_part - invoice.subsidy_vat_pence) > ROUNDING_PENCE:
         raise ValidationError(f"{fund} pays part of this, so you can’t correct its rate of VAT. {ADD_AGAIN}")
+    if vat < invoice.subsidy_vat_pence:
+        raise ValidationError(f"Enter at least {pounds(invoice.subsidy_vat_pence)} VAT, the VAT on the fund’s part.")
 
 
 def who_is_asked(invoice, totals, lines):

@@ -28,7 +28,7 @@ class TermsForm(SharedForm, forms.ModelForm):
         model = PaymentTerms
         fields = ["days_to_pay", "remind_every", "small_up_to_pence", "decision", "pay_to", "closed_until"]
         labels = {"days_to_pay": "Days to pay", "remind_every": "Days between reminders"}
-        help_texts = {"remind_every": "Enter 0 if the portal shouldn’t remind schools automatically"}
+        help_texts = {"remind_every": "Enter 0 if the portal shouldn’t remind anyone automatically"}
 
     def __init__(self, *args, decisions, **kwargs):
         super().__init__(*args, **kwargs)

@@ -21,7 +21,8 @@ def late(recharges, *, by):
     people = members.budget_holders_by_school({each.payer for each in recharges if is_member(each.payer)})
     own = {}
     funds = {each.payer for each in recharges if not is_member(each.payer)}
-    for payer, leaders in [*people, *((fund, people_with(MONEY_MANAGERS, on=fund.group)) for fund in funds)]:
+    managers = [(fund, people_with(MONEY_MANAGERS, on=fund.group)) for fund in funds]
+    for payer, leaders in [*people, *managers]:
         for person in leaders:
             own.setdefault(person, []).extend(recharge for recharge in recharges if recharge.payer == payer)
     outbox.send(
@@ -38,6 +39,10 @@ def late(recharges, *, by):
     for school, leaders in people:
         if school.is_closed and not leaders:
             _nobody_to_remind(school, [each for each in recharges if each.payer == school])
+    for fund in (fund for fund, its_managers in managers if not its_managers):
+        line = f"A payment from {fund} is overdue, and nobody manages it. Ask the governance officer to invite someone"
+        owed = members.budget_holders({each.payee for each in recharges if each.payer == fund})
+        outbox.tell(line, to=owed, about=fund.group, must_act=True)
 
 
 def _nobody_to_remind(school, recharges):

@@ -42,24 +42,21 @@ PAPERS = "Papers to read"
 
 
 def write(meeting, lines):
-    """Begin the agenda of the new `meeting`: an item for each of `lines`, and after them what waited for it."""
+    """Begin the agenda of the new `meeting`: an item for each of `lines`."""
     items = []
     for position, (text, minutes) in enumerate(map(_text_and_minutes, lines), start=1):
         items.append(AgendaItem(meeting=meeting, text=text, minutes=minutes, position=position))
     AgendaItem.objects.bulk_create(items)
-    _take_over(meeting, [item for item in _waiting_in(meeting.group) if _is_next_after(meeting, item.meeting)])
 
 
-def take_waiting(meeting):
-    """Add to the agenda of `meeting`, which has moved to a later time, what was put off at meetings now before it."""
-    _take_over(meeting, _waiting_in(meeting.group).filter(meeting__starts_at__lt=meeting.starts_at))
-
-
-def _waiting_in(group):
-    return AgendaItem.objects.filter(meeting__group=group).put_off().select_related("meeting")
-
-
-def _take_over(meeting, waiting):
+def take_waiting(meeting, *, is_new=False):
+    """Add to the agenda of `meeting`, which is new or has moved to a later time, what was put off until the next one.
+    The caller's transaction locks those items, so that only one meeting takes them."""
+    waiting = AgendaItem.objects.filter(meeting__group=meeting.group).put_off().select_related("meeting")
+    if not is_new:  # it doesn't replace a later one that was cancelled
+        waiting = waiting.filter(meeting__starts_at__lt=meeting.starts_at)
+    waiting = waiting.select_for_update(no_key=True, of=["self"])
+    waiting = [item for item in waiting if _is_next_after(meeting, item.meeting)]
     for _, of_one_meeting in groupby(waiting, key=lambda item: item.meeting_id):
         planned = list(meeting.agenda.accepted())
         for item in of_one_meeting:

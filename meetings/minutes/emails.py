@@ -28,15 +28,19 @@ def no_longer_takes_notes(meeting, *, by):
     """The note taker who is about to be replaced, in their summary, unless they have left. A request that hasn't
     gone out is withdrawn."""
     Email.objects.about(meeting).filter(template=TAKE_NOTES).withdraw()
+    outbox.take_back(_has_gone(meeting.note_taker), about=meeting)
     line, to = _no_notes(meeting.note_taker), who_may_see(meeting, [meeting.note_taker])
     outbox.tell(line, to=to, about=meeting, must_act=True, by=by)
 
 
 def note_taker_has_gone(meeting):
-    """Those who run `meeting`, to whom the notes now fall."""
-    line = f"{meeting.note_taker} was to take the notes, but is no longer in the group. Choose someone else"
-    day = timezone.localdate(meeting.starts_at)
+    """Those who run `meeting`. They decide: the note taker may be about to come back with an academy."""
+    line, day = _has_gone(meeting.note_taker), timezone.localdate(meeting.starts_at)
     outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, day=day, expires_at=meeting.ends_at)
+
+
+def _has_gone(person):
+    return f"{person} was to take the notes, but isn’t in the group now. Check whether someone else should"
 
 
 def _no_notes(person):

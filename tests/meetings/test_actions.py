@@ -16,6 +16,7 @@ from common.editing import Overtaken
 from meetings import actions, tasks
 from meetings.answers.actions import answer
 from meetings.emails import please_answer
+from meetings.minutes.actions import name_note_taker
 from meetings.models import Answer, Meeting, Reminder
 from outbox.models import Email
 from tests import factories
@@ -296,15 +297,16 @@ def test_reminders_follow_a_meeting_that_moves_and_end_with_one_that_is_cancelle
 
 
 @pytest.mark.parametrize("has_gone", [True, False])
-def test_the_notes_of_someone_whose_role_has_run_out_fall_to_the_organisers(cast, meeting, now, news_to, has_gone):
+def test_organisers_hear_that_the_role_of_the_note_taker_has_run_out(cast, meeting, now, news_to, has_gone):
     Meeting.objects.update(note_taker=cast.member)
     cast.member.posts.update(ends_on=date(2027, 1, 1) if has_gone else None)
     now.move_to(A_WEEK_BEFORE)
 
     tasks.remind()
 
-    assert Meeting.objects.get().note_taker == (None if has_gone else cast.member)
     assert any("was to take the notes" in line for line in news_to(cast.organiser)) == has_gone
+    name_note_taker(meeting, cast.organiser, by=cast.organiser)
+    assert not any("was to take the notes" in line for line in news_to(cast.organiser))
 
 
 def test_the_successor_of_a_head_who_left_is_reminded(cast, meeting, now):

@@ -10,7 +10,7 @@ from clusters.models import School
 from clusters.successions import actions as successions
 from meetings.actions import cancel, schedule
 from meetings.answers import actions as answers
-from meetings.answers.links import answer_link
+from meetings.answers.links import answer_link, reply_address
 from meetings.attendance import actions as attendance
 from meetings.attendance.register import schools_away
 from meetings.decisions import actions as decisions
@@ -214,12 +214,16 @@ def test_a_former_head_teachers_apology_does_not_come_back_when_another_school_j
     assert not meeting.answers.filter(school=academy).exists()
 
 
+@pytest.mark.parametrize("register", [CLOSED, {"status": School.Status.OPEN}], ids=["closed", "still shown as open"])
 @pytest.mark.parametrize("has_moved", [False, True])
-def test_a_cancellation_reaches_those_who_are_between_the_two_schools(cast, draft, convert, now, emails_to, has_moved):
+def test_a_cancellation_reaches_those_who_are_between_the_two_schools(
+    cast, draft, convert, now, emails_to, settings, has_moved, register
+):
+    settings.REPLY_ADDRESS = "replies@portal.example"
     leaver = factories.post(factories.person(), cast.moss_bank, "head").user
     meeting = schedule(draft(), by=cast.organiser)
     leaver.posts.update(ends_on=date(2026, 12, 1))
-    academy = convert(cast.moss_bank)
+    academy = convert(cast.moss_bank, register=register)
     if not has_moved:
         academy.posts.update(accepted_at=None)
     now.move_to("2027-01-05T09:00Z")
@@ -232,6 +236,7 @@ def test_a_cancellation_reaches_those_who_are_between_the_two_schools(cast, draf
     assert email.subject.startswith("Cancelled:")
     assert "METHOD:CANCEL" in entry
     assert f"UID:{meeting.uid}" in entry
+    assert reply_address(meeting, cast.member) in entry.replace("\r\n ", "")
     assert ("Ofsted" in email.text + entry) == has_moved
     assert not emails_to(leaver)[-1].subject.startswith("Cancelled:")
 

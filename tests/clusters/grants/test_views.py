@@ -301,7 +301,11 @@ def test_nobody_learns_a_readers_later_address_and_erasing_them_removes_the_firs
     changes_address(reader, "ann@home.example")
 
     assert reader.email == "ann@home.example"
-    for url in (page, reverse("clusters:invite_reader_again", args=[grant.pk])):
+    again = reverse("clusters:invite_reader_again", args=[grant.pk])
+    with time_machine.travel(timezone.now() + timedelta(minutes=2)):
+        send(browser, again)
+    assert str(cast.organiser) in Email.objects.filter(address=reader.email).latest("pk").text
+    for url in (page, again, reverse("outbox:sent")):
         assert reader.email not in text(browser.get(url))
     erase(reader)
     assert "ann@firm.example" not in text(browser.get(reverse("outbox:sent")))

@@ -177,3 +177,12 @@ def test_confirming_leaves_the_warning_about_another_councils_group(cast, news_t
 
     [warning] = [line for line in news_to(cast.member) if "none of this group’s emails" in line]
     assert warning.endswith("until the group has invited that school and it has joined")
+
+
+def test_an_academy_that_takes_a_place_is_no_longer_invited_to_it(cast, old, academy):
+    groups.put_in(cast.cluster, [academy], starts_on=date(2027, 1, 1), by=cast.organiser)
+    assert academy.group_invitations.open().exists()
+
+    actions.confirm(follows(academy, old), by=cast.officer)
+
+    assert not academy.group_invitations.open().exists()

@@ -223,8 +223,10 @@ def test_a_correction_does_not_go_below_what_a_fund_pays(seven, fund, steward):
     with pytest.raises(ValidationError, match=r"Training fund pays £600\.00 of this.* Cancel and credit it"):
         lower(totals=(30_000, 6_000))
     actions.issue(actions.ask(lower(totals=(90_000, 18_003)), by=seven.organiser), by=steward)
-    with pytest.raises(ValidationError, match=r"Correct it to £600\.00\. When the rest has been paid back"):
+    with pytest.raises(ValidationError, match="pay that back to the fund outside the portal"):
         lower(totals=(30_000, 6_000))
+    with pytest.raises(ValidationError, match=r"Enter at least £120\.00 VAT"):
+        lower(totals=(60_000, 11_999))
     assert lower(totals=(60_000, 12_000)).net_pence == -30_000
 
 
@@ -234,6 +236,18 @@ def test_schools_are_not_charged_or_credited_the_vat_on_a_funds_part(seven, fund
 
     with pytest.raises(ValidationError, match="Training fund pays part of this, so you can’t correct its rate of VAT"):
         correct(invoice, totals=(125_000, after), parts=seven.parts, reason="VAT", by=seven.organiser)
+
+
+def test_a_school_can_join_late_where_an_earlier_release_corrected_the_rate(seven, fund, late, monkeypatch):
+    invoice = seven.issued(from_fund=fund, subsidy_net_pence=60_000)
+    with monkeypatch.context() as earlier:
+        earlier.setattr("ledger.corrections.actions.ROUNDING_PENCE", 100_000)
+        lower = correct(invoice, totals=(125_000, 12_500), parts=seven.parts, reason="VAT", by=seven.organiser)
+    actions.issue(actions.ask(lower, by=seven.organiser), by=seven.organiser)
+
+    joined = correct(invoice, parts={**seven.parts, late: 2}, reason="Joined", by=seven.organiser)
+
+    assert joined.shares.get(school=late).net_pence > 0
 
 
 def test_a_correction_does_not_move_a_funds_money_between_two_schools_that_paid_the_supplier(seven, fund):

@@ -81,6 +81,15 @@ def test_the_portal_reminds_the_lead_of_a_late_refund_once_until_it_is_recorded(
     assert not told()
 
 
+def test_a_school_hears_that_nobody_is_left_to_refund_it(cast, refund, now, news_to):
+    cast.partnership.posts.update(ends_on="2026-12-01")
+    now.move_to("2027-01-11T12:00Z")
+
+    remind_of_late_funds()
+
+    assert "is overdue, and nobody manages it" in news_to(cast.organiser)[-1]
+
+
 def test_the_lead_sees_where_to_pay_and_hears_if_that_changes(cast, by_bank, refund, lead, sign_in, emails_to):
     assert f"Pay the refund to {cast.brook_lane}: 11-22-33 12345678" in words(lead.get(refund.get_absolute_url()))
 
