@@ -36,8 +36,8 @@ SOURCES = {
     Split.PLACES: "places booked",
     Split.ATTENDED: "places attended",
     Split.PUPILS: "pupils on roll in the school register",
-    Split.PERCENT: "percentages agreed between the schools",
-    Split.EXACT: "amounts agreed between the schools",
+    Split.PERCENT: "a percentage entered for each school",
+    Split.EXACT: "an amount entered for each school",
     Split.USE: "hours, days or miles used",
 }
 

@@ -44,6 +44,7 @@ HEADER += ["Added by", "Issued by", "Why it cancels or corrects", "Fund", "Into 
 
 CORRECT_INSTEAD = "If the cost or a share is wrong, whoever added it or manages the group’s money can correct it."
 HAS_CLOSED = "{} has closed, so nobody there is told. Settle any payment or refund with its council or trust."
+ADDED_ONCE = "The portal won’t add it again by itself. If something in it is wrong, go back and change it instead"
 NOT_AGAIN = "The group is closed, so it can’t be added again"
 HAS_CHANGED = "Someone has just changed this shared invoice. Go back and check it first."
 
@@ -294,7 +295,7 @@ def ask(request, invoice):
 def withdraw(request, invoice):
     """Withdraw one whose recharges aren't issued yet."""
     owed = "the shared invoice stays as it was issued" if invoice.corrects_id else "nobody owes anything for it"
-    again = "You can add it again" + (", but the portal won’t do that by itself" if invoice.about else "")
+    again = ADDED_ONCE if invoice.about and not invoice.corrects_id else "You can add it again"
     if invoice.group.is_closed and not invoice.corrects_id:
         again = NOT_AGAIN
     return form_page(

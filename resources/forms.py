@@ -7,10 +7,12 @@ from common import dates
 from common.editing import SharedForm
 from common.facts import simple_fields
 from common.forms import Choice, DateField, DayInput, FormLayout, PoundsField, ReasonField, TimeField
+from common.money import short_pounds
 from common.validators import refuse_unlikely
 from meetings.terms import closures
 from resources.bookings import times
 from resources.models import Gate, Resource
+from resources.prices import Unit
 from resources.schools import groups_of
 
 KINDS = {
@@ -36,6 +38,7 @@ SEVERAL = {
     "service": "Services",
 }
 NUMBER = forms.NumberInput({"class": "govuk-input--width-4"})
+MOST_PENCE_A_MILE = 10_00
 
 
 class RateField(PoundsField):
@@ -154,6 +157,12 @@ class ResourceForm(forms.ModelForm):
                 help_text="Nobody can book beyond this day. Leave it empty if none is needed",
                 initial=held.get(kind),
             )
+
+    def clean(self):
+        cleaned = super().clean()
+        if cleaned.get("rate_unit") == Unit.MILE and (cleaned.get("rate_pence") or 0) > MOST_PENCE_A_MILE:
+            self.add_error("rate_pence", f"Enter at most {short_pounds(MOST_PENCE_A_MILE)} a mile. For 45p, enter 0.45")
+        return cleaned
 
     @property
     def gates(self):

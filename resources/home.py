@@ -75,13 +75,15 @@ def _staff(user):
 
 
 def _contracts(user):
-    """Contracts that go on unless notice is given within a month; and the yearly invoices that the portal added for
-    them, until someone enters the supplier's invoice number."""
+    """Contracts that go on unless notice is given within a month, or were due to renew; and the yearly invoices that
+    the portal added for them, until someone enters the supplier's invoice number."""
     if not (user.is_superuser or roles_of(user).anywhere(MONEY_MANAGERS)):
         return
-    for contract in Contract.objects.where(user, may=Permission.CONTRACT_RECORD).to_give_notice()[:AT_MOST]:
-        text = f"{contract.title}: it continues unless you give notice"
-        yield ToDo(text, contract.supplier, "See", contract.get_absolute_url(), contract.notice_on, "file-text")
+    for contract in Contract.objects.where(user, may=Permission.CONTRACT_RECORD).to_see_to()[:AT_MOST]:
+        text, day = "it continues unless you give notice", contract.notice_on
+        if contract.is_over:
+            text, day = "has it renewed?", contract.renews_on
+        yield ToDo(f"{contract.title}: {text}", contract.supplier, "See", contract.get_absolute_url(), day, "file-text")
     invoices = (
         SharedInvoice.objects.where(user, may=Permission.INVOICE_CHANGE)
         .open()

@@ -33,6 +33,10 @@ class LineQuerySet(ScopedQuerySet):
     def of_group(self, group):
         return self.filter(invoice__group=group)
 
+    def standing(self):
+        """Lines whose invoice is neither withdrawn nor cancelled, and no credit note."""
+        return self.filter(STANDS)
+
     def to_suppliers(self):
         """Without what one school charges another for its staff and things, and what cancels or corrects that."""
         earlier = ("invoice__cancels", "invoice__corrects", "invoice__cancels__corrects")

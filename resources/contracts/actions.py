@@ -17,9 +17,9 @@ from clusters.permissions.table import MONEY_MANAGERS
 from common import constraints, dates, editing
 from common.facts import Change, changes, describe_changes
 from common.money import pounds
-from common.wording import cut
+from common.wording import cut, listed
 from ledger import actions as ledger
-from ledger.models import SharedInvoice
+from ledger.models import Share, SharedInvoice
 from outbox import actions as outbox
 from outbox.models import label_of
 from resources.contracts import emails
@@ -252,6 +252,7 @@ def invoice(contract):
     contract = Contract.objects.locked(contract)
     first, after = contract.year_of(timezone.localdate())
     nets, due, since = Counter(), [], after
+    added_by_hand = _added_by_hand(contract, first, after)
     closing = School.objects.gone().filter(contracts__contract=contract)
     for member in contract.members.begun().for_listing():
         begins = max(first, member.starts_on, member.invoiced_until or first)
@@ -283,8 +284,12 @@ def invoice(contract):
     )
     by = contract.recorded_by if contract.recorded_by in managers or not managers else managers[0]
     shared = ledger.draft(shared, parts=parts, payers={contract.payer: total}, by=by, is_automatic=True)
+    why = ""
+    if twice := [str(school) for school in nets if school.pk in added_by_hand]:
+        why = f"Another invoice for this year already has a share for {listed(twice)}. Check that nobody pays twice."
     if School.objects.already_gone().filter(pk=contract.payer_id).exists():
-        why = f"{contract.payer} has closed. Change who pays the supplier, here and in the contract."
+        why = f"{contract.payer} has closed. Change who pays the supplier, here and in the contract. {why}".strip()
+    if why:
         emails.not_asked(shared, managers, why=why)
         return shared
     try:
@@ -294,6 +299,15 @@ def invoice(contract):
     else:
         emails.invoiced(shared, managers)
     return shared
+
+
+def _added_by_hand(contract, first, after):
+    """The ids of the schools that the portal hasn't invoiced for the year of `contract` from `first` until `after`, and
+    that someone has given a share of one of its invoices."""
+    shares = Share.objects.standing().filter(invoice__about=label_of(contract), net_pence__gt=0)
+    shares = shares.filter(invoice__delivered_on__gte=first, invoice__delivered_on__lt=after)
+    invoiced = contract.members.invoiced_beyond(first).values("school")
+    return set(shares.exclude(school__in=invoiced).values_list("school", flat=True))
 
 
 @transaction.atomic

@@ -128,7 +128,7 @@ class JoinForm(forms.ModelForm):
         super().__init__(*args, **kwargs)
         contract = self.instance.contract
         self.initial |= {
-            "starts_on": max(timezone.localdate(), contract.starts_on),
+            "starts_on": contract.usual_first_day(schools),
             "alone_pence": contract.alone_pence,
             "together_pence": contract.together_pence,
         }

@@ -76,9 +76,22 @@ class ContractQuerySet(DatedQuerySet, ScopedQuerySet):
         return self.filter(early | late | renewal & (Q(ends_on=None) | Q(ends_on__gte=F("renews_on"))))
 
     def to_give_notice(self):
-        """Those that go on unless notice is given within the next month, the first first."""
+        """Those that go on unless notice is given within the next month."""
         today = timezone.localdate()
-        return self.filter(notice_on__range=(today, today + LATE)).order_by("notice_on", "pk")
+        return self.filter(notice_on__range=(today, today + LATE))
+
+    def to_renew(self):
+        """Those that were due to renew when they ended in the last three months, and whose group has recorded no later
+        contract with their supplier."""
+        today = timezone.localdate()
+        later = Contract.objects.filter(group=OuterRef("group"), supplier=OuterRef("supplier"))
+        later = later.filter(starts_on__gt=OuterRef("starts_on"), ends_on__gt=OuterRef("ends_on"))
+        ended = self.filter(renews_on__range=(today - EARLY, today), ends_on=F("renews_on"))
+        return ended.filter(~Exists(later), group__closed_at=None)
+
+    def to_see_to(self):
+        """Both of these, the most pressing first."""
+        return (self.to_give_notice() | self.to_renew()).order_by("notice_on", "pk")
 
     def to_invoice(self):
         """Those with a payer and a school that is in it today and hasn't been invoiced for today yet."""
@@ -178,6 +191,18 @@ class Contract(Dated, models.Model):
         return reverse("resources:contract", args=[self.pk])
 
     @property
+    def renewal_url(self):
+        return reverse("resources:record_contract", args=[self.group.slug], query={"renews": self.pk})
+
+    def renewal(self):
+        """The contract for the year after this one, not saved, on the same terms."""
+        same = ["group", "title", "supplier", "alone_pence", "together_pence", "vat_percent", "payer", "reference"]
+        terms = {name: getattr(self, name) for name in [*same, "signed_by", "note"]}
+        ends_on = a_year_after(self.ends_on)
+        notice_on = self.notice_on and a_year_after(self.notice_on)
+        return Contract(starts_on=self.ends_on, ends_on=ends_on, renews_on=ends_on, notice_on=notice_on, **terms)
+
+    @property
     def has_notice_ahead(self):
         """Whether its last day to give notice is still to come."""
         return bool(self.notice_on) and self.notice_on >= timezone.localdate() and not self.is_over
@@ -213,6 +238,14 @@ class Contract(Dated, models.Model):
             each.contract = self  # prefetched members know the contract as it was
         leavers = [each for each in leavers if each.owed_for_leaving]
         return [each for each in leavers if self.is_paid_for(each) or before.is_paid_for(each)]
+
+    def usual_first_day(self, schools):
+        """From when one of `schools` that joins today probably pays. In the month after the contract was recorded,
+        schools are answering the invitation to a year that they were in from its start. Needs the members."""
+        today = timezone.localdate()
+        is_invited = today - LATE <= timezone.localdate(self.recorded_at)
+        is_back = any(member.school in schools for member in self.members.all())
+        return self.year_of(today)[0] if is_invited and not is_back else max(today, self.starts_on)
 
     def is_paid_for(self, member):
         """Whether another school pays the supplier for `member`."""

@@ -2,7 +2,7 @@
 
 import copy
 
-from django.shortcuts import render
+from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
 from django.utils import timezone
 
@@ -15,7 +15,7 @@ from common.exports import amount, csv_response
 from common.facts import facts
 from common.money import pounds, short_pounds
 from common.pages import form_page
-from common.pagination import page_of
+from common.pagination import id_in, page_of
 from ledger.models import SharedInvoice
 from outbox.models import label_of
 from resources.contracts import actions
@@ -58,6 +58,7 @@ def contract(request, contract):
         "saving": alone - together,
         "totals": [("Alone", alone, short_pounds(alone)), ("Together", together, short_pounds(together))],
         "invoices": invoices.select_related("credit_note"),
+        "is_to_renew": contract.is_over and contract in Contract.objects.of_group(contract.group).to_renew(),
         "may_join": schools_that_could_join(contract, request.user).exists(),
         # Whether they still work there takes long to find out, and most contracts have none.
         "trained_users": contract.trained_users.exists() and contract.trained_users.agreed(),
@@ -97,7 +98,7 @@ def _members_seen_by(user, contract):
 
 @requires(Permission.CONTRACT_RECORD, on=Group)
 def record_contract(request, group):
-    """Record a contract, after a page that says who is asked to join."""
+    """Record a contract, after a page that says who is asked to join. ?renews= fills it in from last year's."""
 
     def check(form):
         form.instance.full_clean()
@@ -119,7 +120,10 @@ def record_contract(request, group):
         is_anyone_asked = members.with_budget_holders(form.cleaned_data["schools"])
         return f"The contract is recorded.{' We’re asking the schools to join.' if is_anyone_asked else ''}"
 
-    contract = Contract(group=group, recorded_by=request.user)
+    contract = Contract(group=group)
+    if renews := id_in(request.GET.get("renews", "")):
+        contract = get_object_or_404(Contract.objects.of_group(group), pk=renews).renewal()
+    contract.recorded_by = request.user
     form = RecordForm(request.POST or None, instance=contract, schools=members.member_schools(group))
     return form_page(
         request,
@@ -230,7 +234,7 @@ def join_contract(request, contract):
                 ("Saves", f"{pounds(member.saving_pence)} a year"),
                 *_binding(contract),
             ],
-            "warnings": [JOINS_LATE] if member.starts_on > contract.starts_on else [],
+            "warnings": _about_first_day(member),
             "happens": [LEAVING_EARLY.format(dates.day(contract.last_day))],
             "button": "Join the contract",
         }
@@ -246,6 +250,12 @@ def join_contract(request, contract):
         done=lambda _: f"{member.school} is in the contract.",
         back=contract,
     )
+
+
+def _about_first_day(member):
+    if member.starts_on < timezone.localdate():
+        return [f"Your school pays from {dates.day(member.starts_on)}. If it only begins now, go back and change that"]
+    return [JOINS_LATE] if member.starts_on > member.contract.starts_on else []
 
 
 def _binding(contract):

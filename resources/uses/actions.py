@@ -31,16 +31,20 @@ CFR_CODES = {
 
 
 @transaction.atomic
-def state(row, *, quantity, by):
+def state(row, *, quantity, replaces_agreed=False, by):
     """Save that `quantity`, a Decimal in the unit of the price, was used of `row`, as the school of `by` says.
 
     If that is what the other school said, both have agreed; otherwise the other school is asked to confirm it. What is
     free needs no second word. Cover that is agreed before its last day ends then. Raises ValidationError if
-    `why_not_used` says so.
+    `why_not_used` says so, unless it `replaces_agreed` and `may_be_changed_by` allows that.
     """
     row = type(row).objects.locked(row)
     if row.used_quantity == quantity and by in (row.stated_by, row.agreed_by):
         return row  # a second press
+    if replaces_agreed and row.may_be_changed_by(by):
+        if row.used_quantity == quantity:
+            return row
+        row.stated_by = row.stated_for = row.agreed_by = row.agreed_at = None
     if row.why_not_used:
         raise ValidationError(row.why_not_used)
     if not row.sides_of(by):

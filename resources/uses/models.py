@@ -144,6 +144,12 @@ class Used(Priced):
         led = roles_of(user).places_with("school", BUDGET_HOLDERS)
         return [school for school in (self.lender, self.school) if school.pk in led]
 
+    def may_be_changed_by(self, user):
+        """Whether `user` can replace the figure that both agreed. Until it's recharged the lender can, who would
+        otherwise correct the recharge. The school that pays can't take back what it agreed."""
+        is_waiting = self.agreed_at and not (self.recharge_id or self.is_free)
+        return bool(is_waiting) and self.lender in self.sides_of(user)
+
     def other_side(self, school):
         return self.school if school == self.lender else self.lender
 

@@ -17,7 +17,10 @@ DESERTED = "{} has closed, so nobody there can confirm your own figure. Arrange 
 def used_page(request, row, *, title, rows):
     """Say how much of `row` was used, or confirm with the same button what the other school said."""
     answers = row.answers_for(request.user)
-    other = row.other_side(actions.side_of(request.user, row))
+    may_change = row.may_be_changed_by(request.user)
+    other, refusal = row.other_side(actions.side_of(request.user, row)), "" if may_change else row.why_not_used
+    if refusal and row.agreed_at and not (row.is_free or row.recharge_id):
+        refusal += f" If that’s wrong, ask {row.lender} to change it."
     leads_both = len(row.sides_of(request.user)) > 1
     is_alone = leads_both and not (answers or row.is_free) and members.budget_holders([other]) == [request.user]
     warnings = [ALONE] if is_alone else []
@@ -27,7 +30,7 @@ def used_page(request, row, *, title, rows):
             "It goes on this month’s recharge between the two schools, which is issued on the 1st of next month",
             f"If you change it, {other} is asked to confirm that",
         ]
-    if not (row.is_free or row.why_not_used) and is_deserted(other):
+    if not (row.is_free or refusal) and is_deserted(other):
         warnings = [DESERTED.format(other)]
         if answers:
             happens = [happens[0], "If you change it, nothing at all is charged in the portal"]
@@ -54,19 +57,21 @@ def used_page(request, row, *, title, rows):
             "rows": [("Planned", amount(planned, row.rate_unit)), *said],
         }
 
+    shown = row.used_amount if row.stated_for else "nothing"
+    said = f"{other} says it was {row.used_amount}. That comes to {row.used_cost}." if answers else ""
     return form_page(
         request,
         UsedForm(request.POST or None, row=row),
-        lambda form: actions.state(row, **form.cleaned_data, by=request.user),
+        lambda form: actions.state(row, **form.cleaned_data, replaces_agreed=may_change, by=request.user),
         title=title,
-        lead=f"{other} says it was {row.used_amount}. That comes to {row.used_cost}." if answers else "",
-        shows=(row.used_amount if row.stated_for else "nothing", "Someone has changed the figure since. Check it."),
+        lead=row.why_not_used if may_change else said,
+        shows=(f"{shown}, agreed" if may_change else shown, "Someone has changed or confirmed the figure. Check it."),
         rows=rows,
         warnings=warnings,
         happens=happens,
         button="Confirm" if answers else "Save",
         check=check,
-        refusal=row.why_not_used,
+        refusal=refusal,
         done=lambda row: _what_was_saved(row, other),
         back=row,
     )

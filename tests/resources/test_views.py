@@ -253,6 +253,16 @@ def test_a_price_keeps_the_capitals_of_vat(cast, share, sign_in):
         assert ", £12.50 an hour plus 20% VAT" in words(client.get(address))
 
 
+def test_pence_a_mile_are_not_taken_for_pounds(cast, share, sign_in):
+    bus, lender = share(rate_pence=40, rate_unit="mile"), sign_in(cast.lender)
+
+    assert "For 45p, enter 0.45" in words(submit(lender, "resources:change", bus.pk, rate_pence="45"))
+    submit(lender, "resources:change", bus.pk, rate_pence="0.45")
+
+    bus.refresh_from_db()
+    assert bus.rate_pence == 45
+
+
 def test_emptying_the_price_makes_it_free(cast, share, sign_in):
     bus = share(rate_pence=1250, rate_unit="hour", vat_percent=20)
 

@@ -4,14 +4,17 @@ from datetime import UTC, date, datetime
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.urls import reverse
 from django.utils import timezone
 
 from clusters.models import School
+from ledger.actions import redraft
 from ledger.models import Share, SharedInvoice
 from resources import home, tasks
 from resources.contracts import actions
 from resources.models import Contract
-from tests.pages import confirm, day_in, press, submit, words
+from tests import factories
+from tests.pages import confirm, day_in, press, submit, text, words
 from tests.resources.helpers import page
 
 
@@ -347,3 +350,55 @@ def test_whoever_gives_notice_before_the_last_year_reads_that_schools_still_pay(
 
     assert "Schools pay until its last day" in checking
     assert "31 August 2029" in checking
+
+
+@pytest.mark.parametrize("is_added_by_hand", [True, False])
+def test_a_school_that_already_has_a_share_is_not_asked_to_pay_twice(cast, draft, join, news_to, is_added_by_hand):
+    contract = actions.record(draft(payer=cast.brook_lane), schools=[], by=cast.organiser)
+    join(contract, cast.moss_bank, cast.sbm, starts_on=contract.starts_on, together_pence=60_000)
+    first, head_of_ferndale = actions.invoice(contract), cast.third
+    if is_added_by_hand:
+        first.net_pence, parts = 120_000, dict.fromkeys([cast.moss_bank, cast.ferndale], (60_000, 0))
+        redraft(first, parts=parts, payers={cast.brook_lane: (120_000, 0)}, by=cast.organiser)
+    join(contract, cast.ferndale, head_of_ferndale, starts_on=contract.starts_on, together_pence=60_000)
+
+    second = actions.invoice(contract)
+
+    assert second.is_asked != is_added_by_hand
+    assert any(f"has a share for {cast.ferndale}" in line for line in news_to(cast.organiser)) == is_added_by_hand
+
+
+@pytest.mark.parametrize(("today", "first_day"), [("2026-12-10", date(2026, 9, 1)), ("2027-01-11", date(2027, 1, 11))])
+def test_a_school_that_answers_the_invitation_joins_for_the_whole_year(cast, contract, sign_in, now, today, first_day):
+    now.move_to(f"{today}T09:00Z")
+    sbm = sign_in(cast.sbm)
+
+    checked = press(sbm, sbm.get(page("join_contract", contract)))
+    confirm(sbm, checked)
+
+    assert "Your school pays from" in words(checked)
+    assert contract.members.get().starts_on == first_day
+
+
+def test_a_renewal_waits_until_the_new_year_is_recorded_from_the_old_one(cast, contract, sign_in, now):
+    now.move_to("2027-09-02T09:00Z")
+    organiser = sign_in(cast.organiser)
+    assert [thing.text for thing in home.waiting_for(cast.organiser)] == ["Phonics software: has it renewed?"]
+    assert contract.renewal_url in text(organiser.get(contract.get_absolute_url()))
+    assert "Record the new year" not in text(sign_in(cast.sbm).get(contract.get_absolute_url()))
+
+    confirm(organiser, press(organiser, organiser.get(contract.renewal_url), together_pence="630"))
+
+    new = Contract.objects.latest("pk")
+    assert (new.title, new.starts_on, new.notice_on) == (contract.title, date(2027, 9, 1), date(2028, 5, 31))
+    assert (new.renews_on, new.ends_on, new.together_pence) == (date(2028, 9, 1), date(2028, 9, 1), 63_000)
+    assert not home.waiting_for(cast.organiser)
+    assert "Record the new year" not in text(organiser.get(contract.get_absolute_url()))
+
+
+def test_nobody_starts_from_another_groups_contract(cast, contract, sign_in):
+    url = reverse("resources:record_contract", args=[cast.foreign_cluster.slug], query={"renews": contract.pk})
+    factories.post(cast.member, cast.foreign_cluster)
+
+    assert sign_in(cast.member).get(url.partition("?")[0]).status_code == 200
+    assert sign_in(cast.member).get(url).status_code == 404

@@ -315,7 +315,7 @@ def test_one_that_was_due_to_renew_may_not_have_ended(cast, sign_in, now):
     confirm(client, send(client, page("record_contract", cast.cluster), **TYPED))
     now.move_to("2027-09-01T09:00Z")
 
-    shown = words(sign_in(cast.organiser).get(Contract.objects.get().get_absolute_url()))
+    shown = words(sign_in(cast.sbm).get(Contract.objects.get().get_absolute_url()))
 
     assert "Ended It was due to renew on Wednesday 1 September 2027." in shown
     assert "Ask Head teacher of Brook Lane whether it continues." in shown

@@ -118,7 +118,7 @@ def test_an_odometer_reading_is_checked_and_a_correction_is_not_overwritten(cast
 
     refused = press(ours, opened)
 
-    assert "Someone has changed the figure since" in text(refused)
+    assert "Someone has changed or confirmed the figure" in text(refused)
     assert "says it was 42 miles. That comes to £18.90" in text(refused)
     assert Booking.objects.get().used_quantity == 42
 
@@ -314,3 +314,28 @@ def test_the_hours_of_free_cover_are_asked_for_without_a_hint_that_some_are_char
 
     assert "Enter 0 if it didn’t happen" in opened
     assert "happen, and nothing is charged" not in opened
+
+
+@pytest.mark.parametrize("kind", ["booking", "cover"])
+def test_only_the_lender_replaces_an_agreed_figure_until_it_is_recharged(cast, request, sign_in, now, news_to, kind):
+    row = request.getfixturevalue({"booking": "used", "cover": "covered"}[kind])
+    form = page({"booking": "used", "cover": "confirm_cover"}[kind], row)
+    theirs, ours = sign_in(cast.lender), sign_in(cast.sbm)
+    actions.state(row, quantity=Decimal(0), by=cast.sbm)
+    opened_before = theirs.get(form)
+    actions.state(row, quantity=Decimal(0), by=cast.organiser)
+    assert "Someone has changed or confirmed the figure" in text(press(theirs, opened_before, quantity="1"))
+    assert f"If that’s wrong, ask {cast.brook_lane} to change it." in text(ours.get(form))
+    assert [form in text(each.get(row.get_absolute_url())) for each in (theirs, ours)] == [True, False]
+    with pytest.raises(ValidationError, match="Both schools agreed"):
+        actions.state(row, quantity=Decimal(1), replaces_agreed=True, by=cast.sbm)
+
+    assert "is asked to confirm it" in text(press(theirs, theirs.get(form), quantity="2"))
+
+    assert "says it was 2 hours" in news_to(cast.sbm)[-1]
+    press(ours, ours.get(form))
+    now.move_to(datetime(2027, 2, 1, 9, tzinfo=UTC))
+    [invoice] = actions.charge(cast.moss_bank)
+    assert invoice.net_pence == row.cost_of(2)[0]
+    with pytest.raises(ValidationError, match="Both schools agreed"):
+        actions.state(row, quantity=Decimal(1), replaces_agreed=True, by=cast.lender)
