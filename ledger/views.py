@@ -44,7 +44,7 @@ HEADER += ["Added by", "Issued by", "Why it cancels or corrects", "Fund", "Into 
 
 CORRECT_INSTEAD = "If the cost or a share is wrong, whoever added it or manages the group’s money can correct it."
 HAS_CLOSED = "{} has closed, so nobody there is told. Settle any payment or refund with its council or trust."
-ADDED_ONCE = "The portal won’t add it again by itself. If something in it is wrong, go back and change it instead"
+ADDED_ONCE = "The portal won’t add it again by itself. If only an amount or a date is wrong, change that instead"
 NOT_AGAIN = "The group is closed, so it can’t be added again"
 HAS_CHANGED = "Someone has just changed this shared invoice. Go back and check it first."
 

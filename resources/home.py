@@ -81,7 +81,7 @@ def _contracts(user):
         return
     for contract in Contract.objects.where(user, may=Permission.CONTRACT_RECORD).to_see_to()[:AT_MOST]:
         text, day = "it continues unless you give notice", contract.notice_on
-        if contract.is_over:
+        if contract.is_over and contract.ends_at_renewal:
             text, day = "has it renewed?", contract.renews_on
         yield ToDo(f"{contract.title}: {text}", contract.supplier, "See", contract.get_absolute_url(), day, "file-text")
     invoices = (

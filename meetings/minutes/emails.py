@@ -36,6 +36,7 @@ def no_longer_takes_notes(meeting, *, by):
 def note_taker_has_gone(meeting):
     """Those who run `meeting`. They decide: the note taker may be about to come back with an academy."""
     line, day = _has_gone(meeting.note_taker), timezone.localdate(meeting.starts_at)
+    outbox.take_back(line, about=meeting)  # from the reminder before
     outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, day=day, expires_at=meeting.ends_at)
 
 

@@ -6,6 +6,7 @@ from decimal import ROUND_HALF_UP, Decimal
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Max
+from django.db.models.functions import Coalesce, TruncDate
 from django.utils import timezone
 
 from clusters import history, members
@@ -20,11 +21,14 @@ from common.money import pounds
 from common.wording import cut, listed
 from ledger import actions as ledger
 from ledger.models import Share, SharedInvoice
+from ledger.sources import Source
 from outbox import actions as outbox
 from outbox.models import label_of
 from resources.contracts import emails
 from resources.contracts.models import DAY, a_year_after
 from resources.models import Contract, ContractMember, TrainedUser
+
+NOT_TWICE = "Check that nobody pays twice."
 
 
 @transaction.atomic
@@ -286,7 +290,7 @@ def invoice(contract):
     shared = ledger.draft(shared, parts=parts, payers={contract.payer: total}, by=by, is_automatic=True)
     why = ""
     if twice := [str(school) for school in nets if school.pk in added_by_hand]:
-        why = f"Another invoice for this year already has a share for {listed(twice)}. Check that nobody pays twice."
+        why = f"Another invoice for this year already has a share for {listed(twice)}. {NOT_TWICE}"
     if School.objects.already_gone().filter(pk=contract.payer_id).exists():
         why = f"{contract.payer} has closed. Change who pays the supplier, here and in the contract. {why}".strip()
     if why:
@@ -301,13 +305,29 @@ def invoice(contract):
     return shared
 
 
-def _added_by_hand(contract, first, after):
-    """The ids of the schools that the portal hasn't invoiced for the year of `contract` from `first` until `after`, and
-    that someone has given a share of one of its invoices."""
+def _shares_of_year(contract, first, after):
+    """The shares that stand of the invoices which the portal added for the year of `contract` from `first` until
+    `after`, and of their corrections."""
     shares = Share.objects.standing().filter(invoice__about=label_of(contract), net_pence__gt=0)
-    shares = shares.filter(invoice__delivered_on__gte=first, invoice__delivered_on__lt=after)
+    added_on = TruncDate(Coalesce("invoice__corrects__drafted_at", "invoice__drafted_at"))
+    return shares.alias(added_on=added_on).filter(added_on__gte=first, added_on__lt=after)
+
+
+def _added_by_hand(contract, first, after):
+    """The ids of the schools that have a share of that year, though the portal hasn't invoiced them for it."""
     invoiced = contract.members.invoiced_beyond(first).values("school")
-    return set(shares.exclude(school__in=invoiced).values_list("school", flat=True))
+    return set(_shares_of_year(contract, first, after).exclude(school__in=invoiced).values_list("school", flat=True))
+
+
+def contract_as_source(invoice):
+    """The Source of a shared invoice about a contract: it warns of schools that share another for the same year."""
+    contract = Contract.objects.labelled(invoice.about).first()
+    if not contract or invoice.corrects_id:
+        return None
+    year = contract.year_of(timezone.localdate(invoice.drafted_at))
+    others = _shares_of_year(contract, *year).exclude(invoice=invoice).select_related("invoice")
+    others = others.filter(school__in=invoice.shares.filter(net_pence__gt=0).values("school")).by_member()
+    return Source(warnings=[f"{each.school} also has a share of “{each.invoice}”. {NOT_TWICE}" for each in others])
 
 
 @transaction.atomic

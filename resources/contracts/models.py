@@ -81,13 +81,14 @@ class ContractQuerySet(DatedQuerySet, ScopedQuerySet):
         return self.filter(notice_on__range=(today, today + LATE))
 
     def to_renew(self):
-        """Those that were due to renew when they ended in the last three months, and whose group has recorded no later
-        contract with their supplier."""
+        """Those that ended in the last three months on their renewal day, unless their group has a later one with
+        the same title."""
         today = timezone.localdate()
-        later = Contract.objects.filter(group=OuterRef("group"), supplier=OuterRef("supplier"))
+        later = Contract.objects.filter(group=OuterRef("group"), title__iexact=OuterRef("title"))
         later = later.filter(starts_on__gt=OuterRef("starts_on"), ends_on__gt=OuterRef("ends_on"))
-        ended = self.filter(renews_on__range=(today - EARLY, today), ends_on=F("renews_on"))
-        return ended.filter(~Exists(later), group__closed_at=None)
+        at_renewal = Q(renews_on=F("ends_on")) | Q(renews_on=F("ends_on") - DAY)
+        ended = self.filter(at_renewal, ends_on__range=(today - EARLY, today), group__closed_at=None)
+        return ended.filter(~Exists(later))
 
     def to_see_to(self):
         """Both of these, the most pressing first."""
@@ -191,15 +192,21 @@ class Contract(Dated, models.Model):
         return reverse("resources:contract", args=[self.pk])
 
     @property
+    def ends_at_renewal(self):
+        """Whether it renews on its last day, or on the day after."""
+        return self.renews_on in (self.last_day, self.ends_on)
+
+    @property
     def renewal_url(self):
         return reverse("resources:record_contract", args=[self.group.slug], query={"renews": self.pk})
 
     def renewal(self):
-        """The contract for the year after this one, not saved, on the same terms."""
-        same = ["group", "title", "supplier", "alone_pence", "together_pence", "vat_percent", "payer", "reference"]
-        terms = {name: getattr(self, name) for name in [*same, "signed_by", "note"]}
-        ends_on = a_year_after(self.ends_on)
-        notice_on = self.notice_on and a_year_after(self.notice_on)
+        """The contract for the year after this one, not saved, on the same terms. One query."""
+        same = ["group", "title", "supplier", "alone_pence", "together_pence", "vat_percent", "reference", "signed_by"]
+        terms = {name: getattr(self, name) for name in [*same, "note"]}
+        if self.group.memberships.current().filter(school=self.payer_id).exists():
+            terms["payer"] = self.payer
+        ends_on, notice_on = a_year_after(self.ends_on), self.notice_on and a_year_after(self.notice_on)
         return Contract(starts_on=self.ends_on, ends_on=ends_on, renews_on=ends_on, notice_on=notice_on, **terms)
 
     @property
@@ -241,11 +248,13 @@ class Contract(Dated, models.Model):
 
     def usual_first_day(self, schools):
         """From when one of `schools` that joins today probably pays. In the month after the contract was recorded,
-        schools are answering the invitation to a year that they were in from its start. Needs the members."""
+        schools answer the invitation for all of its year that they were in the group. Needs the members."""
         today = timezone.localdate()
         is_invited = today - LATE <= timezone.localdate(self.recorded_at)
-        is_back = any(member.school in schools for member in self.members.all())
-        return self.year_of(today)[0] if is_invited and not is_back else max(today, self.starts_on)
+        if not is_invited or any(member.school in schools for member in self.members.all()):
+            return max(today, self.starts_on)
+        in_group_since = self.group.memberships.current().filter(school__in=schools).values_list("starts_on", flat=True)
+        return max([self.year_of(today)[0], *in_group_since])
 
     def is_paid_for(self, member):
         """Whether another school pays the supplier for `member`."""

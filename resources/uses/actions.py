@@ -44,6 +44,7 @@ def state(row, *, quantity, replaces_agreed=False, by):
     if replaces_agreed and row.may_be_changed_by(by):
         if row.used_quantity == quantity:
             return row
+        emails.no_longer_agreed(row, by=by)
         row.stated_by = row.stated_for = row.agreed_by = row.agreed_at = None
     if row.why_not_used:
         raise ValidationError(row.why_not_used)

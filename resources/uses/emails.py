@@ -11,6 +11,13 @@ def stated(row, school, *, by):
     outbox.tell(line, to=members.budget_holders([row.other_side(school)]), about=row, must_act=not row.agreed_at, by=by)
 
 
+def no_longer_agreed(row, *, by):
+    """The school that pays hears which figure the lender replaces. Call it before the figure changes."""
+    outbox.take_back_ending(f" confirmed {_figure(row)}", about=row)
+    line = f"{row.lender} no longer thinks that it was {row.used_amount}, as you had both agreed"
+    outbox.tell(line, to=members.budget_holders([row.school]), about=row, must_act=True, by=by)
+
+
 def stop_asking(row):
     """Take the request to confirm `row` out of unsent summaries. Call it before the figure changes."""
     if row.stated_for_id:

@@ -1,5 +1,7 @@
 """How much of a booking or of cover was used, as both schools agree. Once a month it becomes a recharge."""
 
+from datetime import timedelta
+
 from django.conf import settings
 from django.db import models
 from django.db.models import F, Q
@@ -139,6 +141,13 @@ class Used(Priced):
             return None
         return dates.first_of_next_month(timezone.localdate(self.agreed_at))
 
+    @property
+    def can_be_changed(self):
+        """Whether it was agreed this month or last, has a price, and is on no recharge. One of 0 never gets any."""
+        last_month = (first_of_month() - timedelta(days=1)).replace(day=1)
+        is_recent = bool(self.agreed_at) and timezone.localdate(self.agreed_at) >= last_month
+        return is_recent and not (self.recharge_id or self.is_free)
+
     def sides_of(self, user):
         """Those of the two schools of which `user` is head teacher or business manager."""
         led = roles_of(user).places_with("school", BUDGET_HOLDERS)
@@ -147,8 +156,7 @@ class Used(Priced):
     def may_be_changed_by(self, user):
         """Whether `user` can replace the figure that both agreed. Until it's recharged the lender can, who would
         otherwise correct the recharge. The school that pays can't take back what it agreed."""
-        is_waiting = self.agreed_at and not (self.recharge_id or self.is_free)
-        return bool(is_waiting) and self.lender in self.sides_of(user)
+        return self.can_be_changed and self.lender in self.sides_of(user)
 
     def other_side(self, school):
         return self.school if school == self.lender else self.lender

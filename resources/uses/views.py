@@ -19,7 +19,7 @@ def used_page(request, row, *, title, rows):
     answers = row.answers_for(request.user)
     may_change = row.may_be_changed_by(request.user)
     other, refusal = row.other_side(actions.side_of(request.user, row)), "" if may_change else row.why_not_used
-    if refusal and row.agreed_at and not (row.is_free or row.recharge_id):
+    if refusal and row.can_be_changed:
         refusal += f" If that’s wrong, ask {row.lender} to change it."
     leads_both = len(row.sides_of(request.user)) > 1
     is_alone = leads_both and not (answers or row.is_free) and members.budget_holders([other]) == [request.user]

@@ -16,7 +16,7 @@ from common.editing import Overtaken
 from meetings import actions, tasks
 from meetings.answers.actions import answer
 from meetings.emails import please_answer
-from meetings.minutes.actions import name_note_taker
+from meetings.minutes.actions import begin, name_note_taker
 from meetings.models import Answer, Meeting, Reminder
 from outbox.models import Email
 from tests import factories
@@ -307,6 +307,17 @@ def test_organisers_hear_that_the_role_of_the_note_taker_has_run_out(cast, meeti
     assert any("was to take the notes" in line for line in news_to(cast.organiser)) == has_gone
     name_note_taker(meeting, cast.organiser, by=cast.organiser)
     assert not any("was to take the notes" in line for line in news_to(cast.organiser))
+
+
+@pytest.mark.parametrize("has_gone", [True, False])
+def test_the_minutes_do_not_name_a_note_taker_whose_role_has_run_out(cast, meeting, now, has_gone):
+    Meeting.objects.update(note_taker=cast.member)
+    cast.member.posts.update(ends_on=date(2027, 1, 1) if has_gone else None)
+    now.move_to(meeting.ends_at)
+
+    begin(meeting, by=cast.organiser)
+
+    assert Meeting.objects.get().minutes.taken_by == (cast.organiser if has_gone else cast.member)
 
 
 def test_the_successor_of_a_head_who_left_is_reminded(cast, meeting, now):

@@ -14,7 +14,7 @@ from outbox.models import News
 from tests import factories
 from tests.meetings.changing import change, lines, move
 from tests.pages import press, send, text
-from tests.together import at_once
+from tests.together import at_once, overlapping
 
 
 def suggest(meeting, text, *, by):
@@ -186,6 +186,19 @@ def test_a_line_that_two_cancelled_meetings_had_moves_once(cast, draft, meeting)
     booked = meetings.schedule(following(draft, later), by=cast.organiser)
 
     assert sorted(lines(booked)) == ["Buses", "Moderation", "Transition"]
+
+
+@pytest.mark.django_db(transaction=True)
+def test_what_waits_goes_to_one_meeting_if_one_is_moved_while_another_is_booked(cast, draft, meeting):
+    cancelled = meetings.schedule(following(draft, meeting), agenda=["Budget"], by=cast.organiser)
+    meetings.cancel(cancelled, reason="Snow", moves_agenda=True, by=cast.organiser)
+
+    _, booked = overlapping(
+        lambda: move(meeting, by=cast.organiser, hours=24 * 35),
+        lambda: meetings.schedule(following(draft, cancelled), by=cast.organiser),
+    )
+
+    assert (lines(meeting)[-1], lines(booked)) == ("Budget", [])
 
 
 @pytest.mark.django_db(transaction=True)

@@ -353,12 +353,13 @@ def test_whoever_gives_notice_before_the_last_year_reads_that_schools_still_pay(
 
 
 @pytest.mark.parametrize("is_added_by_hand", [True, False])
-def test_a_school_that_already_has_a_share_is_not_asked_to_pay_twice(cast, draft, join, news_to, is_added_by_hand):
+def test_a_school_that_has_a_share_is_not_asked_to_pay_twice(cast, draft, join, news_to, sign_in, is_added_by_hand):
     contract = actions.record(draft(payer=cast.brook_lane), schools=[], by=cast.organiser)
     join(contract, cast.moss_bank, cast.sbm, starts_on=contract.starts_on, together_pence=60_000)
     first, head_of_ferndale = actions.invoice(contract), cast.third
     if is_added_by_hand:
         first.net_pence, parts = 120_000, dict.fromkeys([cast.moss_bank, cast.ferndale], (60_000, 0))
+        first.delivered_on = None
         redraft(first, parts=parts, payers={cast.brook_lane: (120_000, 0)}, by=cast.organiser)
     join(contract, cast.ferndale, head_of_ferndale, starts_on=contract.starts_on, together_pence=60_000)
 
@@ -366,18 +367,43 @@ def test_a_school_that_already_has_a_share_is_not_asked_to_pay_twice(cast, draft
 
     assert second.is_asked != is_added_by_hand
     assert any(f"has a share for {cast.ferndale}" in line for line in news_to(cast.organiser)) == is_added_by_hand
+    asking = words(sign_in(cast.organiser).get(reverse("ledger:ask", args=[second.pk])))
+    assert (f"{cast.ferndale} also has a share of" in asking) == is_added_by_hand
 
 
-@pytest.mark.parametrize(("today", "first_day"), [("2026-12-10", date(2026, 9, 1)), ("2027-01-11", date(2027, 1, 11))])
-def test_a_school_that_answers_the_invitation_joins_for_the_whole_year(cast, contract, sign_in, now, today, first_day):
+@pytest.mark.parametrize(
+    ("today", "in_group_since", "first_day", "warning"),
+    [
+        ("2026-12-10", "2024-09-01", "2026-09-01", "If it only begins now"),
+        ("2026-12-10", "2026-12-01", "2026-12-01", "If it only begins now"),
+        ("2027-01-11", "2024-09-01", "2027-01-11", "If it began earlier"),
+    ],
+)
+def test_a_school_that_answers_the_invitation_joins_for_its_whole_year(
+    cast, contract, sign_in, now, today, in_group_since, first_day, warning
+):
+    cast.moss_bank.memberships.update(starts_on=in_group_since)
     now.move_to(f"{today}T09:00Z")
     sbm = sign_in(cast.sbm)
 
     checked = press(sbm, sbm.get(page("join_contract", contract)))
     confirm(sbm, checked)
 
-    assert "Your school pays from" in words(checked)
-    assert contract.members.get().starts_on == first_day
+    assert warning in words(checked)
+    assert str(contract.members.get().starts_on) == first_day
+
+
+def test_each_contract_with_a_supplier_is_renewed_by_itself_without_a_payer_that_has_left(cast, draft, contract, now):
+    on_last_day = draft(title="Maths", renews_on=date(2027, 8, 31), payer=cast.ferndale)
+    maths = actions.record(on_last_day, schools=[], by=cast.organiser)
+    now.move_to("2027-09-02T09:00Z")
+    assert maths.renewal().payer == cast.ferndale
+    cast.ferndale.memberships.update(ends_on="2027-09-01")
+
+    actions.record(contract.renewal(), schools=[], by=cast.organiser)
+
+    assert [thing.text for thing in home.waiting_for(cast.organiser)] == ["Maths: has it renewed?"]
+    assert maths.renewal().payer is None
 
 
 def test_a_renewal_waits_until_the_new_year_is_recorded_from_the_old_one(cast, contract, sign_in, now):

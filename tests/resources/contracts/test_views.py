@@ -130,7 +130,7 @@ def test_the_pages_take_few_queries(cast, contract, member, draft, join, sign_in
     theirs += [page(name, contract) for name in ("change_contract", "join_contract")]
 
     assert [queries(sign_in(cast.sbm), url) for url in ours] == [3, 7, 4]
-    assert [queries(sign_in(cast.organiser), url) for url in theirs] == [5, 6, 5, 5]
+    assert [queries(sign_in(cast.organiser), url) for url in theirs] == [5, 6, 5, 6]
 
 
 def test_a_contract_says_which_of_its_invoices_were_withdrawn_or_change_another(cast, draft, join, sign_in):

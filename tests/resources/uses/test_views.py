@@ -332,10 +332,22 @@ def test_only_the_lender_replaces_an_agreed_figure_until_it_is_recharged(cast, r
 
     assert "is asked to confirm it" in text(press(theirs, theirs.get(form), quantity="2"))
 
-    assert "says it was 2 hours" in news_to(cast.sbm)[-1]
+    replaced, asked = news_to(cast.sbm)
+    assert "no longer thinks that it was 0 hours" in replaced
+    assert "says it was 2 hours" in asked
     press(ours, ours.get(form))
     now.move_to(datetime(2027, 2, 1, 9, tzinfo=UTC))
     [invoice] = actions.charge(cast.moss_bank)
     assert invoice.net_pence == row.cost_of(2)[0]
     with pytest.raises(ValidationError, match="Both schools agreed"):
         actions.state(row, quantity=Decimal(1), replaces_agreed=True, by=cast.lender)
+
+
+def test_an_agreed_nothing_is_final_after_the_next_month(cast, used, now):
+    for person in (cast.sbm, cast.lender):
+        agreed = actions.state(used, quantity=Decimal(0), by=person)
+
+    now.move_to("2027-02-28T09:00Z")
+    assert agreed.may_be_changed_by(cast.lender)
+    now.move_to("2027-03-01T09:00Z")
+    assert not agreed.may_be_changed_by(cast.lender)
