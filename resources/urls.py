@@ -30,6 +30,7 @@ urlpatterns = [
     path("answer/cover/<str:token>/", cover.answer_cover, name="answer_cover"),
     path("cover/<int:pk>/widen/", cover.widen_cover, name="widen_cover"),
     path("cover/<int:pk>/accept/", cover.offer_cover, name="offer_cover"),
+    path("cover/<int:pk>/who/", cover.send_someone_else, name="send_someone_else"),
     path("cover/<int:pk>/withdraw/", cover.withdraw_cover, name="withdraw_cover"),
     path("cover/<int:pk>/cancel/", cover.cancel_cover, name="cancel_cover"),
     path("cover/<int:pk>/hours/", cover.confirm_cover, name="confirm_cover"),

@@ -61,7 +61,7 @@ def set_term(post, *, ends_on=None, starts_on=None, category=None, by):
         text = f"{verb} the term of office of {post.holder} as {post.title}, until {dates.day(post.last_day)}"
         history.record(text, by=by, about=post, school=post.school)
         if post.accepted_at:
-            emails.term_set(post, by=by)
+            emails.term_set(post, before, by=by)
     return post
 
 

@@ -466,6 +466,8 @@ def already_ended(post):
     if post.is_over:
         return f"{post.user} is no longer {post.title}: it ended on {dates.day(post.ends_on)}."
     last_day = f"{post.user}’s last day as {post.title} is already {dates.day(post.last_day)}"
+    if post.has_term:
+        return f"{last_day}. If they’re staying longer, renew their term."
     return f"{last_day}. To stay longer, they need a new invitation from the day after."
 
 

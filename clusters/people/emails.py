@@ -171,18 +171,24 @@ def successor_suggested(post, name, email, *, by):
 def term_ends(post):
     """The person and those who look after the school renew the term or find a successor. An officer has hundreds of
     governors, and reads it in the summary."""
-    colleagues = Post.objects.current().accepted().filter(school=post.school, job__in=[Job.HEAD, Job.GOVERNORS_CLERK])
-    people = [post.user, *(each.user for each in colleagues.for_listing())]
     outbox.send(
         "clusters/people/emails/term",
-        to=people,
+        to=[post.user, *_head_and_clerk(post)],
         about=post,
         each=lambda person: {"is_own": person == post.user, "records_it": post.can_be_ended_by(person)},
         post=post,
     )
-    line = f"{post.user}’s term as {post.job_in_text} ends on {dates.day(post.last_day)}"
-    line += "".join(f". They stay {each.title} until you remove them" for each in leaving.offices_that_end_with(post))
-    outbox.tell(line, to=members.officers_of(post.school.authority), about=post.school)
+    outbox.tell(_term_ends(post), to=members.officers_of(post.school.authority), about=post.school)
+
+
+def _head_and_clerk(post):
+    colleagues = Post.objects.current().accepted().filter(school=post.school, job__in=[Job.HEAD, Job.GOVERNORS_CLERK])
+    return [each.user for each in colleagues.for_listing()]
+
+
+def _term_ends(post):
+    stays = (f". They stay {each.title} until you remove them" for each in leaving.offices_that_end_with(post))
+    return f"{post.user}’s term as {post.job_in_text} ends on {dates.day(post.last_day)}{''.join(stays)}"
 
 
 def shares_role(post):
@@ -195,10 +201,14 @@ def shares_role(post):
             outbox.tell(line, to=to or members.officers_of(post.school.authority), about=post.school, must_act=True)
 
 
-def term_set(post, *, by):
-    """The person hears until when they hold their post."""
+def term_set(post, before, *, by):
+    """The person hears until when they hold their post. So do those who were warned of its end as it was `before`."""
     line = f"{by} recorded that your term as {post.title} ends on {dates.day(post.last_day)}"
     outbox.tell(line, to=[post.user], about=post.school, by=by)
+    if before.ends_on and before.term_told_on == before.ends_on:
+        outbox.take_back(_term_ends(before), about=post.school)
+        line = f"{post.user}’s term as {post.job_in_text} now ends on {dates.day(post.last_day)}"
+        outbox.tell(line, to=set(_head_and_clerk(post)) - {post.user}, about=post.school, by=by)
 
 
 def lost_invitations(posts):

@@ -253,6 +253,12 @@ def send(meeting, *, held_over=(), by):
     return minutes
 
 
+def has_anything(meeting):
+    """Whether the minutes of `meeting` have a note, a decision or an action. One query."""
+    notes = Note.objects.filter(item__meeting=meeting).exclude(text="")
+    return notes.values("pk").union(meeting.decisions.values("pk"), meeting.followups.values("pk")).exists()
+
+
 def _hold_over(meeting, chosen, *, by):
     items = list(meeting.agenda.not_minuted().filter(pk__in=[item.pk for item in chosen]))
     if len(items) < len(chosen):

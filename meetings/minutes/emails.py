@@ -81,7 +81,11 @@ def suggested(correction, *, by):
 
 
 def answered(correction, *, by):
-    """Tell whoever found something wrong what became of it, unless they have left."""
+    """Tell whoever found something wrong what became of it, unless they have left. If it's accepted, everyone who got
+    the minutes hears of it."""
     to = who_may_see(correction.minutes.meeting, [correction.made_by])
     what = "accepted your correction" if correction.accepted_at else f"left the minutes as they are: {correction.reply}"
     outbox.tell(f"{by} {what}", to=to, about=correction.minutes, by=by)
+    if correction.accepted_at:
+        others = set(who_is_told(correction.minutes.meeting)) - {correction.made_by}
+        outbox.tell(f"A correction was added: {correction}", to=others, about=correction.minutes, by=by)

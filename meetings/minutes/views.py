@@ -36,6 +36,7 @@ NO_ITEMS = "There is nothing on the agenda yet. Add what you talked about to the
 REMOVED = "Someone has removed the open line. Press “Save” to keep it, or “Remove it”."
 REMOVED_FOR_GOOD = "Someone has removed the open line, and the minutes have gone out. Press “Remove it” to go on."
 HAVE_CHANGED = "The minutes have changed since you opened this page, so nothing was done. Read them again first."
+NOTHING_WRITTEN = "These minutes have no notes, decisions or actions yet. Write them before you send them."
 GROUP_HAS_CLOSED = "The group has closed, so its schools can’t open the minutes or object. They can ask you for a copy"
 SHARE_AGAIN = " Governors still have the earlier copy, so please share them again."
 CORRECTION_IS_SHOWN = "An accepted correction stays below the minutes, word for word. All who read them can see it"
@@ -129,7 +130,10 @@ def send(request, meeting):
         SendForm(request.POST if request.method == "POST" else None, items=to_hold_over),
         lambda form: actions.send(meeting, **form.cleaned_data, by=request.user),
         title="Send the minutes?" if meeting.group.is_closed else "Send the minutes for corrections?",
-        warnings=[f"Check when “{followup}” is due. {why}" for followup, why in due_day_warnings.items()],
+        warnings=[
+            *([] if refusal or actions.has_anything(meeting) else [NOTHING_WRITTEN]),
+            *(f"Check when “{followup}” is due. {why}" for followup, why in due_day_warnings.items()),
+        ],
         happens=[
             *([GROUP_HAS_CLOSED] if meeting.group.is_closed else replies),
             "You can correct the minutes until they’re agreed, but not add or remove decisions and actions",
@@ -252,7 +256,7 @@ def answer_correction(request, correction):
         return minutes if minutes.agreed_at else redirect("meetings:write_minutes", minutes.meeting_id)
 
     def done(page):
-        said = f"{correction.made_by} gets your answer."
+        said = "Saved." if correction.made_by == request.user else f"{correction.made_by} gets your answer."
         if page != minutes:
             return f"{said} Now correct the minutes: “{correction}”"
         is_accepted = request.POST.get("answer") != "decline"

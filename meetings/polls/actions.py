@@ -186,7 +186,8 @@ def cancel(poll, *, by):
         poll.save(update_fields=["cancelled_at"])
         outbox.withdraw(about=poll)
         history.record(f"stopped looking for a date for “{poll}”", by=by, group=poll.group, about=poll)
-        outbox.tell("This group is no longer looking for a date", to=members.who_is_told(poll.group), about=poll, by=by)
+        line = f"The dates that were offered on {dates.day(poll.asked_at)} have been withdrawn"
+        outbox.tell(line, to=members.who_is_told(poll.group), about=poll, by=by)
 
 
 @transaction.atomic

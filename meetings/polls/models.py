@@ -136,7 +136,7 @@ class Poll(models.Model):
         if self.meeting:
             return f"{self.chosen_by} has chosen {dates.near_day(self.meeting.starts_at)}."
         if self.cancelled_at:
-            return "This group is no longer looking for a date."
+            return "These dates have been withdrawn."
         if self.closes_at <= timezone.now():
             return f"Schools could answer until {dates.near_day(self.answer_by)}."
         return self.group.why_closed

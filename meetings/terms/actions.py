@@ -37,7 +37,7 @@ def set_terms(authority, terms, *, seen=(), by):
     LocalAuthority.objects.select_for_update(no_key=True).get(pk=authority.pk)
     if any(changes(authority, seen)):
         raise ValidationError("Someone else has just corrected this year, so nothing was saved. Check your lines.")
-    new, gone = changes(authority, terms)
+    new, gone = changes(authority, terms, corrected=seen)
     holidays = _holidays_ahead(authority)
     for term in gone:
         term.delete()
@@ -47,7 +47,8 @@ def set_terms(authority, terms, *, seen=(), by):
         term.save()
     if new or gone:
         closed, opened = changed_days(new, gone)
-        if line := _line_about((closed, opened), authority):
+        line, opposite = _line_about((closed, opened), authority), _line_about((opened, closed), authority)
+        if line and not outbox.take_back(opposite, about=authority):  # a slip that nobody has heard of yet
             leaders = members.budget_holders(authority.schools.open())
             outbox.tell(line, to=leaders, about=authority, url=reverse("dates"), by=by)
         # Meetings may have been booked before their year had any terms.
@@ -122,10 +123,11 @@ def change_calendar(schools, *, groups=(), old, new):
         _tell_of_meetings(new, closed, opened, groups=groups, hosts=schools)
 
 
-def changes(authority, terms):
-    """Which of `terms` are new, and which of those saved they remove."""
+def changes(authority, terms, *, corrected=()):
+    """Which of `terms` are new, and which of those saved they remove: in their years, and in that of the terms that are
+    being `corrected`."""
     saved, wanted = list(authority.terms.all()), {term.days for term in terms}
-    known, years = {term.days for term in saved}, {term.school_year for term in terms}
+    known, years = {term.days for term in saved}, {term.school_year for term in [*terms, *corrected]}
     new = [term for term in terms if term.days not in known]
     return new, [term for term in saved if term.school_year in years and term.days not in wanted]
 

@@ -76,7 +76,8 @@ class TermsForm(forms.Form):
             self.files = {}  # the text has it now
         self.read = TermDates(text, near=today, nation=self.nation)
         self.read.left_out += in_file.left_out if in_file else []
-        if not self.read.terms and not self.errors:
+        is_emptied = self.initial.get("text") and not (text or in_file)  # a year that was entered by mistake
+        if not (self.read.terms or self.errors or is_emptied):
             self.add_error("text", "We found no terms. Write them like this: 1 September to 23 October 2026")
             for line, why in self.read.left_out[:3]:
                 self.add_error("text", f"“{line}”: {why}")

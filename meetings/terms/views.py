@@ -31,7 +31,7 @@ def terms(request, authority):
         lambda form: actions.set_terms(authority, form.read.terms, seen=to_correct, by=request.user),
         title=f"Correct the term dates of {year_in_words(int(year))}" if to_correct else f"Term dates for {authority}",
         lead="Anyone booking a meeting is warned when schools are closed.",
-        check=lambda form: _understood(form, authority),
+        check=lambda form: _understood(form, authority, to_correct),
         shows=_while_correcting(to_correct),
         done="The term dates are saved.",
         back=authority,
@@ -53,10 +53,10 @@ def _as_line(term):
     return f"{term.name}: {dates.short_day(term.first_day)} to {dates.short_day(term.last_day)}"
 
 
-def _understood(form, authority):
+def _understood(form, authority, corrected):
     """The terms that are removed, the lines that were left out, and all terms of the text with the holidays between."""
     terms = form.read.terms
-    new, removed = actions.changes(authority, terms)
+    new, removed = actions.changes(authority, terms, corrected=corrected)
     rows = [(term.first_day, term.name, term.when) for term in terms]
     rows += [(holidays.first, capfirst(holidays.why), holidays.when) for holidays in holidays_between(terms)]
     return {

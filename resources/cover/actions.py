@@ -1,5 +1,7 @@
 """What can be done with requests for cover."""
 
+import copy
+
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
@@ -17,6 +19,7 @@ from resources.models import CoverRequest
 from resources.staff.timetable import is_at_work
 
 NOBODY_TO_ASK = "There is no other school in {}, so there is nobody to ask."
+TOO_LATE = "This cover has begun or was cancelled. Speak to the school that asked."
 
 
 @transaction.atomic
@@ -70,6 +73,33 @@ def accept(cover, *, school, person=None, name="", by):
     refuse_outsiders(cover.group, [school])
     if school.is_partner:
         raise ValidationError("Only schools are asked for cover.")
+    _name_who_comes(cover, school, person, name, by=by)
+    _save(cover)
+    _record(f"accepted the request for cover: {cover}, for {cover.school}", cover, school, by=by)
+    emails.accepted(cover, by=by)
+    return cover
+
+
+@transaction.atomic
+def send_someone_else(cover, *, person=None, name="", by):
+    """Let another `person` or `name` come from the school that accepted, and tell both schools. Raises ValidationError
+    once the cover has begun, and for someone whom `accept` would refuse."""
+    cover = CoverRequest.objects.locked(cover)
+    if not cover.can_be_withdrawn:
+        raise ValidationError(TOO_LATE)
+    if not by.has_perm(Permission.COVER_WITHDRAW, cover):
+        raise ValidationError("Another school has taken this over meanwhile.")
+    if (cover.person, cover.person_name) == (person, name):
+        return cover  # a second press
+    before = copy.copy(cover)
+    _name_who_comes(cover, cover.lender, person, name, by=by)
+    constraints.save(cover)
+    _record(f"changed who covers for {cover.school}: {cover}", cover, cover.lender, by=by)
+    emails.someone_else(cover, before, by=by)
+    return cover
+
+
+def _name_who_comes(cover, school, person, name, *, by):
     if cover.qualification:
         able = [(each.user, "" if each.user else each.name) for each in candidates(cover, [school])]
         if (person, name) not in able:
@@ -78,10 +108,6 @@ def accept(cover, *, school, person=None, name="", by):
         raise ValidationError(f"{person} works at another school then. Choose someone else.")
     cover.lender, cover.person, cover.person_name = school, person, name
     cover.accepted_by, cover.accepted_at = by, timezone.now()
-    _save(cover)
-    _record(f"accepted the request for cover: {cover}, for {cover.school}", cover, school, by=by)
-    emails.accepted(cover, by=by)
-    return cover
 
 
 @transaction.atomic
@@ -90,7 +116,7 @@ def withdraw(cover, *, reason, by):
     that asked has closed, the request ends instead."""
     cover = CoverRequest.objects.locked(cover)
     if not cover.can_be_withdrawn:
-        raise ValidationError("This cover has begun or was cancelled. Speak to the school that asked.")
+        raise ValidationError(TOO_LATE)
     others, why_it_ends = emails.schools_asked_again(cover), cover.why_not_asked_again
     _record(f"can’t cover for {cover.school} after all: {cover}", cover, cover.lender, by=by)
     outbox.withdraw(about=cover, but=[emails.WITHDRAWN, emails.TAKEN] if why_it_ends else [emails.WITHDRAWN])

@@ -55,6 +55,14 @@ def accepted(cover, *, by):
     _text(thanks, cover, to=Text.objects.about(cover).readers().filter(pk__in=others), by=by)
 
 
+def someone_else(cover, before, *, by):
+    """Say who comes instead of the person of the cover as it was `before`, who hears only that they aren't needed."""
+    told = who_is_told(cover)
+    _send("accepted", cover, to=told, by=by, instead_of=before.who)
+    if before.person and before.person not in told:
+        _send("not_you", cover, to=[before.person], by=by)
+
+
 def withdrawn(cover, others, *, reason, by):
     """Say that nobody comes after all, and whether there are `others` to ask."""
     told, said = who_is_told(cover), {"reason": reason, "others": others}

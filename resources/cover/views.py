@@ -213,6 +213,32 @@ def _offer(request, cover, person, *, then):
 
 
 @requires(Permission.COVER_WITHDRAW, on=CoverRequest)
+def send_someone_else(request, cover):
+    """Change who comes from one's school."""
+    refusal, people = "" if cover.can_be_withdrawn else actions.TOO_LATE, []
+    if cover.qualification and not refusal:
+        people = [each for each in candidates(cover, [cover.lender]) if each.name != cover.who]
+        refusal = "" if people else f"Nobody else at {cover.lender} holds “{cover.qualification}”."
+
+    def act(form):
+        answer = form.answer
+        return actions.send_someone_else(cover, person=answer.get("person"), name=answer["name"], by=request.user)
+
+    return form_page(
+        request,
+        AcceptForm(request.POST or None, schools=[cover.lender] if cover.lender else [], candidates=people),
+        act,
+        title="Send someone else",
+        rows=_rows(cover),
+        happens=["Both schools get an email. Other schools aren’t told"],
+        button=f"Tell {cover.school}",
+        refusal=refusal,
+        done=lambda cover: f"{cover.who} is covering at {cover.school}.",
+        back=cover,
+    )
+
+
+@requires(Permission.COVER_WITHDRAW, on=CoverRequest)
 def withdraw_cover(request, cover):
     """Say that nobody from one's school can come after all."""
     others = "We email the other schools again at once, and one of them may accept"

@@ -71,6 +71,7 @@ resources:leave_shared_person in - -    -   yes -   yes  -    -   -     -    -  
 resources:remove_absence  in   -   -    -   -   -   -    yes  yes -     -    -    -     -    -     -   -
 resources:used            in   -   -    -   yes -   yes  yes  yes -     -    -    -     -    -     -   -
 resources:withdraw        in   -   -    -   no  no  no   yes  yes no    no   no   no    -    -     -   -
+resources:send_someone_else in -   -    -   no  no  no   yes  yes no    no   no   no    -    -     -   no
 resources:withdraw_cover  in   -   -    -   no  no  no   yes  yes no    no   no   no    -    -     -   no
 resources:widen_cover     in   -   -    -   yes no  yes  no   no  no    no   no   no    -    -     -   no
 """
@@ -153,6 +154,7 @@ def stage(cast):
     absence = therapist.absences.create(school=cast.brook_lane, said_by=cast.organiser, **period)
     staff = ("shared_person", "add_weekly_time", "ask_to_share", "change_price", "stop_sharing", "be_away")
     covers = ("cover_request", "offer_cover", "withdraw_cover", "cancel_cover", "confirm_cover", "widen_cover")
+    covers += ("send_someone_else",)
     covers += ("carry_on_cover",)
     pages = (
         contracts

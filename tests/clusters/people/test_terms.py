@@ -93,6 +93,18 @@ def test_sixty_days_before_those_who_look_after_the_school_are_told_once(cast, p
     assert "Governor, Moss Bank’s term" in emails[1].text
 
 
+@pytest.mark.parametrize("was_warned", [True, False])
+def test_whoever_was_warned_of_a_term_hears_its_new_last_day(post, cast, news_to, was_warned):
+    ends(post)
+    if was_warned:
+        tasks.tell_of_terms()
+
+    governors.set_term(post, ends_on=in_days(1000), by=cast.officer)
+
+    assert not news_to(cast.officer)
+    assert ["now ends on" in line for line in news_to(cast.member)] == [True] * was_warned
+
+
 def test_a_renewed_term_is_told_of_again_in_its_time(post, cast):
     ends(post)
     tasks.tell_of_terms()

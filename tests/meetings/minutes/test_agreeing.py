@@ -82,7 +82,17 @@ def test_everyone_gets_one_email_and_reads_them_from_then_on(cast, sign_in, begu
     assert HistoryLine.objects.filter(text__startswith="sent out the minutes").count() == 1
 
 
+def test_whoever_is_about_to_send_empty_minutes_is_warned(cast, begun, sign_in):
+    client, page = sign_in(cast.organiser), reverse("meetings:send_minutes", args=[begun.pk])
+    assert "no notes, decisions or actions yet" in text(client.get(page))
+
+    decisions.record(begun, text="Share a therapist", by=cast.organiser)
+
+    assert "no notes, decisions or actions yet" not in text(client.get(page))
+
+
 def test_a_correction_is_accepted_or_gets_an_answer(cast, minutes, news_to):
+    other = cast.third
     right, wrong = [suggest_correction(minutes, said, by=cast.member) for said in ("It was Tim.", "It was Wednesday.")]
     assert suggest_correction(minutes, "It was Tim.", by=cast.member) == right
     assert len(news_to(cast.organiser)) == 2
@@ -94,6 +104,7 @@ def test_a_correction_is_accepted_or_gets_an_answer(cast, minutes, news_to):
     decline_correction(wrong, reply="It was Thursday.", by=cast.organiser)
 
     assert news_to(cast.member)[-1].endswith("left the minutes as they are: It was Thursday.")
+    assert [line.endswith("A correction was added: It was Tim.") for line in news_to(other)] == [True]
     with pytest.raises(ValidationError, match="Someone else has answered"):
         decline_correction(right, reply="No", by=cast.organiser)
     with pytest.raises(ValidationError, match="Someone else has answered"):

@@ -195,10 +195,11 @@ def test_once_cancelled_nobody_answers_or_chooses(cast, poll, answer, told):
     actions.cancel(poll, by=cast.organiser)
     actions.cancel(poll, by=cast.organiser)
 
-    assert told() == {user.email: ["This group is no longer looking for a date"] for user in (cast.member, cast.third)}
-    with pytest.raises(ValidationError, match="This group is no longer looking for a date"):
+    line = "The dates that were offered on Monday 23 November 2026 have been withdrawn"
+    assert told() == {user.email: [line] for user in (cast.member, cast.third)}
+    with pytest.raises(ValidationError, match="These dates have been withdrawn"):
         answer(cast.moss_bank, "yes", by=cast.member)
-    with pytest.raises(ValidationError, match="This group is no longer looking for a date"):
+    with pytest.raises(ValidationError, match="These dates have been withdrawn"):
         actions.choose(poll.dates.first(), by=cast.organiser)
     assert HistoryLine.objects.filter(text__startswith="stopped looking").count() == 1
 

@@ -49,6 +49,31 @@ def test_one_date_can_be_corrected_without_typing_the_year_again(cast, sign_in, 
     ]
 
 
+@pytest.mark.parametrize(("typed", "left"), [("", []), ("1 September to 22 October 2027", ["2027-09-01"])])
+def test_terms_that_were_saved_for_the_wrong_year_are_removed(cast, sign_in, terms_page, typed, left):
+    Term.objects.create(authority=cast.ashworth, first_day="2028-09-01", last_day="2028-10-20")
+    client = sign_in(cast.officer)
+
+    checked = press(client, client.get(f"{terms_page}?correct=2028"), text=typed)
+    confirm(client, checked)
+
+    assert "20 October 2028" in words(checked)
+    assert [str(term.first_day) for term in Term.objects.all()] == left
+
+
+def test_nobody_hears_of_a_slip_that_is_put_right_before_the_summary(cast, news_to):
+    Term.objects.create(authority=cast.ashworth, first_day="2026-11-02", last_day="2026-12-18")
+    Term.objects.create(authority=cast.ashworth, first_day="2027-01-04", last_day="2027-02-12")
+    heard = []
+
+    for day in (14, 4):
+        days = [(date(2026, 11, 2), date(2026, 12, 18)), (date(2027, 1, day), date(2027, 2, 12))]
+        actions.set_terms(cast.ashworth, [Term(first_day=one, last_day=two) for one, two in days], by=cast.officer)
+        heard.append(len(news_to(cast.member)))
+
+    assert heard == [1, 0]
+
+
 @pytest.mark.parametrize("is_checked", [False, True])
 def test_a_correction_left_open_warns_once_of_a_colleagues(cast, sign_in, terms_page, is_checked):
     days = [("2026-11-02", "2026-12-18"), ("2027-01-05", "2027-02-12")]

@@ -250,6 +250,38 @@ def test_a_school_that_cannot_accept_reads_why(cast, request_, third, sign_in, s
     assert "Another school has already accepted." in text(client.post(offer, {"who": "1:Caretaker", "checks": "on"}))
 
 
+def test_a_school_sends_someone_else_who_is_qualified(cast, accepted, site_manager, sign_in, third, told, emails_to):
+    theirs, url = sign_in(cast.lender), page("send_someone_else", accepted)
+    assert url in text(theirs.get(accepted.get_absolute_url()))
+    assert "Nobody else at Brook Lane Primary School holds" in text(theirs.get(url))
+    certify(name="Sam Caretaker", school=cast.brook_lane)
+    opened = theirs.get(url)
+    told()
+
+    for _ in range(2):
+        done = press(theirs, opened, who=f"{cast.brook_lane.pk}:Sam Caretaker", checks="on")
+
+    emailed = told()
+    assert "Sam Caretaker is covering at Moss Bank" in text(done)
+    assert f"They come instead of {site_manager}." in emails_to(cast.sbm)[-1].text
+    assert (len(emailed[cast.sbm.email]), cast.third.email in emailed) == (1, False)
+    assert emailed[site_manager.email][0].startswith("You’re no longer covering")
+    with pytest.raises(ValidationError, match="Choose someone at Brook Lane Primary School who holds"):
+        actions.send_someone_else(accepted, name="Anyone", by=cast.lender)
+
+
+def test_a_name_is_corrected_until_the_cover_begins(cast, need, sign_in, now):
+    cover = actions.ask(need(qualification=""), by=cast.sbm)
+    cover = actions.accept(cover, school=cast.brook_lane, name="Sam Smith", by=cast.lender)
+
+    send(sign_in(cast.lender), page("send_someone_else", cover), name="Sam Smyth", checks="on")
+
+    assert CoverRequest.objects.get().who == "Sam Smyth"
+    now.move_to(cover.starts_at)
+    with pytest.raises(ValidationError, match="This cover has begun"):
+        actions.send_someone_else(cover, name="Sam Smith", by=cast.lender)
+
+
 def test_withdrawing_says_who_is_emailed_and_like_cancelling_needs_a_reason(cast, accepted, sign_in, third, told):
     theirs, ours = sign_in(cast.lender), sign_in(cast.sbm)
 
