@@ -229,7 +229,7 @@ def send_someone_else(request, cover):
         AcceptForm(request.POST or None, schools=[cover.lender] if cover.lender else [], candidates=people),
         act,
         title="Send someone else",
-        rows=_rows(cover),
+        lead=f"{cover.who} was to cover at {cover.school}." if cover.who else "",
         happens=["Both schools get an email. Other schools aren’t told"],
         button=f"Tell {cover.school}",
         refusal=refusal,
