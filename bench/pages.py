@@ -33,6 +33,8 @@ MOST_GROWTH = 1.3
 """How many times as long as with one borough a page may take with a whole nation."""
 HOME, LEAST_SERVED = "signed-in home", 0.6
 """The share of a borough's home pages per second that 16 people at once must get with a whole nation."""
+CROWD_SECONDS = 20
+"""For how long they ask at least. In one second each gets about one page, so the share would be chance."""
 
 
 def run(stack, seconds, password):
@@ -59,7 +61,8 @@ def _measure(pages, seconds, borough):
     for page in pages:
         measure(PORTAL_PORT, page, at_once=1, seconds=WARMING)
         beside, alone = _in_turns((BARE_PORT, bare), (PORTAL_PORT, page), seconds)
-        by_load = [alone, *(measure(PORTAL_PORT, page, at_once=at_once, seconds=seconds) for at_once in (4, 16))]
+        crowded = max(seconds, CROWD_SECONDS) if page.name == HOME else seconds
+        by_load = [alone, *(measure(PORTAL_PORT, page, at_once=at_once, seconds=crowded) for at_once in (4, 16))]
         ratio = alone.p50 / beside.p50
         found[page.name] = ratio, by_load[-1].rate
         growth = ratio / borough[page.name][0] if borough else 1

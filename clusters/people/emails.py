@@ -202,13 +202,17 @@ def shares_role(post):
 
 
 def term_set(post, before, *, by):
-    """The person hears until when they hold their post. So do those who were warned of its end as it was `before`."""
+    """The person hears until when they hold their post. So do those who were warned of an earlier end."""
     line = f"{by} recorded that your term as {post.title} ends on {dates.day(post.last_day)}"
     outbox.tell(line, to=[post.user], about=post.school, by=by)
-    if before.ends_on and before.term_told_on == before.ends_on:
-        outbox.take_back(_term_ends(before), about=post.school)
-        line = f"{post.user}’s term as {post.job_in_text} now ends on {dates.day(post.last_day)}"
-        outbox.tell(line, to=set(_head_and_clerk(post)) - {post.user}, about=post.school, by=by)
+    if before.ends_on and before.term_told_on:
+        for earlier in (_term_ends(before), _term_now_ends(before)):
+            outbox.take_back(earlier, about=post.school)
+        outbox.tell(_term_now_ends(post), to=set(_head_and_clerk(post)) - {post.user}, about=post.school, by=by)
+
+
+def _term_now_ends(post):
+    return f"{post.user}’s term as {post.job_in_text} now ends on {dates.day(post.last_day)}"
 
 
 def lost_invitations(posts):

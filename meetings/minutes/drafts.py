@@ -4,7 +4,6 @@ from django.core.exceptions import ValidationError
 
 from common import dates
 from meetings.attendance.models import Attendance
-from meetings.invited import takes_part
 from meetings.minutes.models import Minutes
 from meetings.models import Meeting
 from meetings.schools import rows_of
@@ -22,13 +21,19 @@ def lock_minutes(meeting, *, by):
     minutes, is_new = Minutes.objects.get_or_create(meeting=meeting, defaults={"started_by": by})
     if is_new:
         keep_answers(meeting, by=by)
-        if meeting.note_taker not in (None, by) and not takes_part(meeting.note_taker, meeting):
-            meeting.note_taker = None  # their role has run out, so the minutes mustn't say that they took the notes
-            meeting.save(update_fields=["note_taker"])
+        _forget_note_taker_who_had_left(meeting)
     if minutes.agreed_at:
         raise ValidationError("These minutes have been agreed, so they can’t be changed. Add a correction.")
     meeting.minutes = minutes
     return meeting
+
+
+def _forget_note_taker_who_had_left(meeting):
+    """If their last role ran out before `meeting`, the minutes mustn't say that they took the notes."""
+    day = dates.in_london(meeting.starts_at).date()
+    if meeting.note_taker and not meeting.note_taker.posts.exclude(ends_on__lte=day).exists():
+        meeting.note_taker = None
+        meeting.save(update_fields=["note_taker"])
 
 
 def keep_answers(meeting, *, by):

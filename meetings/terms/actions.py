@@ -39,6 +39,8 @@ def set_terms(authority, terms, *, seen=(), by):
         raise ValidationError("Someone else has just corrected this year, so nothing was saved. Check your lines.")
     new, gone = changes(authority, terms, corrected=seen)
     holidays = _holidays_ahead(authority)
+    opposite = _line_about(changed_days(gone, new), authority)
+    undoes_a_slip = outbox.take_back(opposite, about=authority)  # which nobody has heard of yet
     for term in gone:
         term.delete()
     for term in new:
@@ -47,8 +49,7 @@ def set_terms(authority, terms, *, seen=(), by):
         term.save()
     if new or gone:
         closed, opened = changed_days(new, gone)
-        line, opposite = _line_about((closed, opened), authority), _line_about((opened, closed), authority)
-        if line and not outbox.take_back(opposite, about=authority):  # a slip that nobody has heard of yet
+        if not undoes_a_slip and (line := _line_about((closed, opened), authority)):
             leaders = members.budget_holders(authority.schools.open())
             outbox.tell(line, to=leaders, about=authority, url=reverse("dates"), by=by)
         # Meetings may have been booked before their year had any terms.

@@ -22,6 +22,7 @@ MOST_TERMS = 100
 SOUNDS_OPEN = re.compile(r"(?<!half[ -])(?<!mid[ -])\bterm\b|\b(?:re-?)?open|\breturn", re.IGNORECASE)
 MOST_YEARS_AHEAD = 5
 UNREADABLE = "This isn’t a calendar file that we can read. Choose another that ends in .ics, or paste the dates"
+CORRECTING = "Change the dates that are wrong, and leave the other lines as they are. To remove the year, empty the box"
 
 
 class TermsForm(forms.Form):
@@ -50,7 +51,7 @@ class TermsForm(forms.Form):
         super().__init__(*args, **kwargs)
         self.nation = nation
         if self.initial.get("text"):
-            self.fields["text"].help_text = "Change the dates that are wrong, and leave the other lines as they are"
+            self.fields["text"].help_text = CORRECTING
 
     def clean_file(self):
         """The TermDates of the file, if there is one."""

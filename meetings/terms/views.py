@@ -67,6 +67,6 @@ def _understood(form, authority, corrected):
         "removed": removed,
         "happens": [SCHOOLS_ARE_TOLD] if any(actions.changed_days(new, removed)) else [],
         "left_out": form.read.left_out,
-        "button": "Replace the term dates" if removed else "Save the term dates",
+        "button": f"{'Replace' if terms else 'Remove'} the term dates" if removed else "Save the term dates",
         "stops": bool(removed),
     }

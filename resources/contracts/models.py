@@ -248,13 +248,15 @@ class Contract(Dated, models.Model):
 
     def usual_first_day(self, schools):
         """From when one of `schools` that joins today probably pays. In the month after the contract was recorded,
-        schools answer the invitation for all of its year that they were in the group. Needs the members."""
-        today = timezone.localdate()
-        is_invited = today - LATE <= timezone.localdate(self.recorded_at)
-        if not is_invited or any(member.school in schools for member in self.members.all()):
+        schools answer the invitation for all of its year, unless they opened or came into the group later.
+        Needs the members."""
+        today, recorded_on = timezone.localdate(), timezone.localdate(self.recorded_at)
+        if recorded_on < today - LATE or any(member.school in schools for member in self.members.all()):
             return max(today, self.starts_on)
-        in_group_since = self.group.memberships.current().filter(school__in=schools).values_list("starts_on", flat=True)
-        return max([self.year_of(today)[0], *in_group_since])
+        # An earlier membership may only say when the group began to use the portal.
+        came_later = self.group.memberships.current().filter(school__in=schools, starts_on__gt=recorded_on)
+        opened = [school.opened_on for school in schools if school.opened_on]
+        return max([self.year_of(today)[0], *opened, *came_later.values_list("starts_on", flat=True)])
 
     def is_paid_for(self, member):
         """Whether another school pays the supplier for `member`."""

@@ -254,7 +254,9 @@ def join_contract(request, contract):
 
 def _about_first_day(member):
     if member.starts_on < timezone.localdate():
-        return [f"Your school pays from {dates.day(member.starts_on)}. If it only begins now, go back and change that"]
+        return [
+            f"Your school pays from {dates.day(member.starts_on)}. If that’s too early or late, go back and change it"
+        ]
     return [JOINS_LATE] if member.starts_on > member.contract.starts_on else []
 
 

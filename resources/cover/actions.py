@@ -119,7 +119,7 @@ def withdraw(cover, *, reason, by):
         raise ValidationError(TOO_LATE)
     others, why_it_ends = emails.schools_asked_again(cover), cover.why_not_asked_again
     _record(f"can’t cover for {cover.school} after all: {cover}", cover, cover.lender, by=by)
-    outbox.withdraw(about=cover, but=[emails.WITHDRAWN, emails.TAKEN] if why_it_ends else [emails.WITHDRAWN])
+    outbox.withdraw(about=cover, but=[*emails.NOT_NEEDED, emails.TAKEN] if why_it_ends else emails.NOT_NEEDED)
     emails.withdrawn(cover, others, reason=reason, by=by)
     cover.lender = cover.person = cover.accepted_by = cover.accepted_at = None
     cover.person_name = ""
@@ -196,7 +196,7 @@ def _save(cover):
     """Store a new state, and take back emails about the one before that haven't gone out, except those by which
     someone learns that they aren't needed."""
     constraints.save(cover)
-    outbox.withdraw(about=cover, but=[emails.WITHDRAWN, emails.TAKEN])
+    outbox.withdraw(about=cover, but=[*emails.NOT_NEEDED, emails.TAKEN])
 
 
 def _record(text, cover, school, *, by):

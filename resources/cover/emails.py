@@ -20,7 +20,9 @@ from resources.cover.candidates import asked as schools_asked
 from resources.cover.links import answer_link
 
 BOTH_SIDES = {Role.HEAD, Role.SBM, Role.LENDER}
-TAKEN, WITHDRAWN = "resources/cover/emails/taken", "resources/cover/emails/withdrawn"
+TAKEN = "resources/cover/emails/taken"
+NOT_NEEDED = ["resources/cover/emails/withdrawn", "resources/cover/emails/not_you"]
+"""The emails by which the person who was to cover learns that they don't."""
 
 
 def who_is_told(cover):

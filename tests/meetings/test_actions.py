@@ -312,8 +312,8 @@ def test_organisers_hear_that_the_role_of_the_note_taker_has_run_out(cast, meeti
 @pytest.mark.parametrize("has_gone", [True, False])
 def test_the_minutes_do_not_name_a_note_taker_whose_role_has_run_out(cast, meeting, now, has_gone):
     Meeting.objects.update(note_taker=cast.member)
-    cast.member.posts.update(ends_on=date(2027, 1, 1) if has_gone else None)
-    now.move_to(meeting.ends_at)
+    cast.member.posts.update(ends_on=date(2027, 1, 14 if has_gone else 15))
+    now.move_to("2027-01-18T09:00Z")
 
     begin(meeting, by=cast.organiser)
 

@@ -99,10 +99,13 @@ def test_whoever_was_warned_of_a_term_hears_its_new_last_day(post, cast, news_to
     if was_warned:
         tasks.tell_of_terms()
 
-    governors.set_term(post, ends_on=in_days(1000), by=cast.officer)
+    for days in (5000, 1000):
+        post = governors.set_term(post, ends_on=in_days(days), by=cast.officer)
 
     assert not news_to(cast.officer)
-    assert ["now ends on" in line for line in news_to(cast.member)] == [True] * was_warned
+    assert [line.endswith(f"now ends on {post.last_day:%A %-d %B %Y}") for line in news_to(cast.member)] == [
+        True
+    ] * was_warned
 
 
 def test_a_renewed_term_is_told_of_again_in_its_time(post, cast):

@@ -61,6 +61,16 @@ def test_terms_that_were_saved_for_the_wrong_year_are_removed(cast, sign_in, ter
     assert [str(term.first_day) for term in Term.objects.all()] == left
 
 
+def test_nobody_hears_of_a_year_that_is_emptied_and_entered_again(cast, news_to):
+    days = {"first_day": date(2026, 11, 2), "last_day": date(2026, 12, 18)}
+    actions.set_terms(cast.ashworth, [], seen=[Term.objects.create(authority=cast.ashworth, **days)], by=cast.officer)
+    assert "no term dates at the moment" in news_to(cast.member)[0]
+
+    actions.set_terms(cast.ashworth, [Term(**days)], by=cast.officer)
+
+    assert not news_to(cast.member)
+
+
 def test_nobody_hears_of_a_slip_that_is_put_right_before_the_summary(cast, news_to):
     Term.objects.create(authority=cast.ashworth, first_day="2026-11-02", last_day="2026-12-18")
     Term.objects.create(authority=cast.ashworth, first_day="2027-01-04", last_day="2027-02-12")

@@ -374,8 +374,8 @@ def test_a_school_that_has_a_share_is_not_asked_to_pay_twice(cast, draft, join, 
 @pytest.mark.parametrize(
     ("today", "in_group_since", "first_day", "warning"),
     [
-        ("2026-12-10", "2024-09-01", "2026-09-01", "If it only begins now"),
-        ("2026-12-10", "2026-12-01", "2026-12-01", "If it only begins now"),
+        ("2026-12-10", "2026-11-20", "2026-09-01", "too early or late"),
+        ("2026-12-10", "2026-12-01", "2026-12-01", "too early or late"),
         ("2027-01-11", "2024-09-01", "2027-01-11", "If it began earlier"),
     ],
 )
@@ -391,6 +391,12 @@ def test_a_school_that_answers_the_invitation_joins_for_its_whole_year(
 
     assert warning in words(checked)
     assert str(contract.members.get().starts_on) == first_day
+
+
+def test_an_academy_does_not_pay_from_before_it_opened(cast, contract):
+    cast.moss_bank.opened_on = date(2026, 11, 1)
+
+    assert contract.usual_first_day([cast.moss_bank]) == date(2026, 11, 1)
 
 
 def test_each_contract_with_a_supplier_is_renewed_by_itself_without_a_payer_that_has_left(cast, draft, contract, now):

@@ -5,6 +5,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from meetings.terms.models import ClosedDay
+from outbox.models import Email
 from resources.cover import actions
 from resources.models import CoverRequest, SupplyPerson
 from tests import factories
@@ -268,6 +269,8 @@ def test_a_school_sends_someone_else_who_is_qualified(cast, accepted, site_manag
     assert emailed[site_manager.email][0].startswith("You’re no longer covering")
     with pytest.raises(ValidationError, match="Choose someone at Brook Lane Primary School who holds"):
         actions.send_someone_else(accepted, name="Anyone", by=cast.lender)
+    actions.cancel(accepted, reason="The boiler is mended", by=cast.sbm)
+    assert emails_to(site_manager)[-1].state == Email.State.QUEUED
 
 
 def test_a_name_is_corrected_until_the_cover_begins(cast, need, sign_in, now):
