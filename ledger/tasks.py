@@ -46,7 +46,7 @@ def remind_of_late_payments(after=0):
 
 @shared_task(expires=3600)
 def remind_of_late_funds(after=0):
-    """The same for those who manage a fund that should have paid."""
+    """Remind those who manage a fund of what it should have paid, at the same hours."""
     if _is_working_time():
         late = Group.objects.filter(pk__in=Recharge.objects.to_remind_of().payable_by_funds().values("invoice__group"))
         tasks.in_batches(late, actions.remind_fund_managers, task=remind_of_late_funds, after=after)

@@ -56,7 +56,7 @@ def _tell_closed_schools(meeting):
     """People who were invited before their school closed may be about to join again with its academy, and still have
     `meeting` in their calendars. They're outside the group for now, so they hear only that it's cancelled."""
     posts = members.posts_at_closure(meeting.group)
-    had_it = Email.objects.about(meeting, meeting.series or meeting)
+    had_it = Email.objects.about(*filter(None, [meeting, meeting.series]))
     had_it = had_it.filter(template__in=WITH_CALENDAR_ENTRY, recipient__in=posts.values("user"))
     if people := {email.recipient for email in had_it.select_related("recipient")}:
         event = calendars.event(meeting, group=meeting.group, summary=f"{meeting.group} meeting", status="CANCELLED")

@@ -80,7 +80,7 @@ def reopen_succession(request, succession):
             else "From the next import until the new school is in the portal, the old one is in its groups again",
             "Roles in groups that have ended meanwhile don’t come back. Invite those people again",
         ],
-        refusal="" if succession.dismissed_at else "This isn’t dismissed.",
+        refusal="" if succession.dismissed_at else "This hasn’t been dismissed.",
         button="Decide again",
         done="You can now confirm it, or dismiss it again.",
         back=succession,

@@ -69,7 +69,7 @@ def take_out(request, membership):
             *leaving.what_stays_after(membership, reader=request.user),
             "Any meetings that it was to host stay booked there until an organiser moves them",
             "The school’s earlier answers and meetings are kept",
-            "Meetings that its people were already invited to stay in their calendars",
+            "Invitations that its people already have aren’t removed from their calendars",
             "The group’s organisers see this in their daily summary. Please tell the school yourself",
         ],
         button="Remove it",

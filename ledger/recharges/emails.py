@@ -39,10 +39,15 @@ def late(recharges, *, by):
     for school, leaders in people:
         if school.is_closed and not leaders:
             _nobody_to_remind(school, [each for each in recharges if each.payer == school])
-    for fund in (fund for fund, its_managers in managers if not its_managers):
-        line = f"A payment from {fund} is overdue, and nobody manages it. Ask the governance officer to invite someone"
-        owed = members.budget_holders({each.payee for each in recharges if each.payer == fund})
-        outbox.tell(line, to=owed, about=fund.group, must_act=True)
+    for fund, its_managers in managers:
+        if not its_managers:
+            _nobody_manages(fund, owed={each.payee for each in recharges if each.payer == fund})
+
+
+def _nobody_manages(fund, *, owed):
+    """The schools that are `owed` money by `fund` would think that its managers are being reminded."""
+    line = f"A payment from {fund} is overdue, and nobody manages it. Ask the governance officer to invite someone"
+    outbox.tell(line, to=members.budget_holders(owed), about=fund.group, must_act=True)
 
 
 def _nobody_to_remind(school, recharges):

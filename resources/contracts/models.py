@@ -91,7 +91,7 @@ class ContractQuerySet(DatedQuerySet, ScopedQuerySet):
         return ended.filter(~Exists(later))
 
     def to_see_to(self):
-        """Both of these, the most pressing first."""
+        """Those `to_give_notice` or `to_renew`, by their last day to give notice."""
         return (self.to_give_notice() | self.to_renew()).order_by("notice_on", "pk")
 
     def to_invoice(self):

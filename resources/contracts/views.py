@@ -27,6 +27,7 @@ from resources.schools import own_schools, schools_that_could_join
 BINDING = {"supplier", "notice_on", "renews_on", "who_pays", "note"}
 """Facts that a school reads once more before it joins, so that they can't change unseen."""
 JOINS_LATE = "Your school pays from this day. If it began earlier in the contract’s year, go back and enter that day"
+PAYS_FROM = "Your school pays from {}. If that’s too early or late, go back and change it"
 STILL_PAYS = "Your school goes on paying the supplier for the others, unless an organiser changes who pays"
 STILL_RENEWS = "Schools will be told that it renews. If you’ve given notice, go back and clear the renewal day"
 STILL_REMINDS = "The reminders to give notice carry on. If you’ve given it, go back and clear that day too"
@@ -254,9 +255,7 @@ def join_contract(request, contract):
 
 def _about_first_day(member):
     if member.starts_on < timezone.localdate():
-        return [
-            f"Your school pays from {dates.day(member.starts_on)}. If that’s too early or late, go back and change it"
-        ]
+        return [PAYS_FROM.format(dates.day(member.starts_on))]
     return [JOINS_LATE] if member.starts_on > member.contract.starts_on else []
 
 

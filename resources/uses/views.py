@@ -18,7 +18,8 @@ def used_page(request, row, *, title, rows):
     """Say how much of `row` was used, or confirm with the same button what the other school said."""
     answers = row.answers_for(request.user)
     may_change = row.may_be_changed_by(request.user)
-    other, refusal = row.other_side(actions.side_of(request.user, row)), "" if may_change else row.why_not_used
+    other = row.other_side(actions.side_of(request.user, row))
+    refusal = "" if may_change else row.why_not_used
     if refusal and row.can_be_changed:
         refusal += f" If that’s wrong, ask {row.lender} to change it."
     leads_both = len(row.sides_of(request.user)) > 1

@@ -70,7 +70,7 @@ def test_a_dismissed_link_can_be_confirmed_after_all(sign_in, cast, old, success
     School.objects.filter(pk=old.pk).update(status="closed", closes_on=SUMMER)
     client, page = sign_in(cast.officer), succession.get_absolute_url()
     again = reverse("clusters:reopen_succession", args=[succession.pk])
-    assert "This isn’t dismissed." in text(client.get(again))
+    assert "This hasn’t been dismissed." in text(client.get(again))
     send(client, page, instead="yes")
     assert "ask the council’s governance officer to decide again" in news_to(cast.member)[-1]
     assert page in text(client.get(LIST))
@@ -81,7 +81,7 @@ def test_a_dismissed_link_can_be_confirmed_after_all(sign_in, cast, old, success
     send(client, page)
 
     assert academy.memberships.get(group=cast.cluster).starts_on == AUTUMN
-    assert "This isn’t dismissed." in text(client.get(again))
+    assert "This hasn’t been dismissed." in text(client.get(again))
 
 
 @pytest.mark.parametrize("rows", [1, 5])
