@@ -34,7 +34,7 @@ MOST_GROWTH = 1.3
 HOME, LEAST_SERVED = "signed-in home", 0.6
 """The share of a borough's home pages per second that 16 people at once must get with a whole nation."""
 CROWD_SECONDS = 20
-"""For how long they ask at least. In one second each gets about one page, so the share would be chance."""
+"""The shortest time for which that is measured. In one second each person gets about one page, which is too few."""
 
 
 def run(stack, seconds, password):

@@ -20,7 +20,7 @@ from meetings.answers.models import Answer
 from meetings.invited import invited_to, school_counted_in, seated_since, takes_part
 from meetings.minutes import emails as minutes_emails
 from meetings.models import Meeting, Minutes, Reminder
-from meetings.schools import carried_over
+from meetings.schools import inherited_answers
 from meetings.series import emails as series_emails
 from outbox import actions as outbox
 from outbox.models import Email
@@ -305,7 +305,7 @@ def _keep_answers_of_former_schools(meetings, posts, *, in_group):
     old one is still `in_group`."""
     former = Answer.objects.to(meetings).up_to_date().exclude(school__in=in_group)
     kept = []
-    for school, answer in carried_over(former, posts):
+    for school, answer in inherited_answers(former, posts):
         answer.pk, answer.school, answer.is_first = None, school, False
         kept.append(answer)
     Answer.objects.bulk_create(kept, ignore_conflicts=True)

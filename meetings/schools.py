@@ -90,7 +90,7 @@ def rows_of(meeting, posts=None):
     answers = {school: each for school, each in answers.items() if each.schedule_version == meeting.schedule_version}
     if meeting.has_begun:
         former = [each for school, each in answers.items() if school not in posts and school not in attendance]
-        answers = dict(reversed(carried_over(former, posts))) | answers
+        answers = dict(reversed(inherited_answers(former, posts))) | answers
     followed = _successors_of([school for school in attendance if school not in posts])
     schools = [school for school in posts if school in attendance or school.pk not in followed]
     rows = []
@@ -100,7 +100,7 @@ def rows_of(meeting, posts=None):
     return rows
 
 
-def carried_over(answers, posts):
+def inherited_answers(answers, posts):
     """(a school of `posts`, one of `answers` that it gave before it converted), the one that counts first. After a
     merger, that is the answer of someone who still sits for the school, and then "coming"."""
     became = Succession.objects.became([each.school_id for each in answers])

@@ -79,7 +79,7 @@ def _contracts(user):
     the portal added for them, until someone enters the supplier's invoice number."""
     if not (user.is_superuser or roles_of(user).anywhere(MONEY_MANAGERS)):
         return
-    for contract in Contract.objects.where(user, may=Permission.CONTRACT_RECORD).to_see_to()[:AT_MOST]:
+    for contract in Contract.objects.where(user, may=Permission.CONTRACT_RECORD).needing_attention()[:AT_MOST]:
         text, day = "it continues unless you give notice", contract.notice_on
         if contract.is_over and contract.ends_at_renewal:
             text, day = "has it renewed?", contract.renews_on

@@ -178,7 +178,7 @@ def term_ends(post):
         each=lambda person: {"is_own": person == post.user, "records_it": post.can_be_ended_by(person)},
         post=post,
     )
-    outbox.tell(_term_ends(post), to=members.officers_of(post.school.authority), about=post.school)
+    outbox.tell(_warning_of_term(post), to=members.officers_of(post.school.authority), about=post.school)
 
 
 def _head_and_clerk(post):
@@ -186,7 +186,7 @@ def _head_and_clerk(post):
     return [each.user for each in colleagues.for_listing()]
 
 
-def _term_ends(post):
+def _warning_of_term(post):
     stays = (f". They stay {each.title} until you remove them" for each in leaving.offices_that_end_with(post))
     return f"{post.user}’s term as {post.job_in_text} ends on {dates.day(post.last_day)}{''.join(stays)}"
 
@@ -206,12 +206,12 @@ def term_set(post, before, *, by):
     line = f"{by} recorded that your term as {post.title} ends on {dates.day(post.last_day)}"
     outbox.tell(line, to=[post.user], about=post.school, by=by)
     if before.ends_on and before.term_told_on:
-        for earlier in (_term_ends(before), _term_now_ends(before)):
+        for earlier in (_warning_of_term(before), _news_of_term(before)):
             outbox.take_back(earlier, about=post.school)
-        outbox.tell(_term_now_ends(post), to=set(_head_and_clerk(post)) - {post.user}, about=post.school, by=by)
+        outbox.tell(_news_of_term(post), to=set(_head_and_clerk(post)) - {post.user}, about=post.school, by=by)
 
 
-def _term_now_ends(post):
+def _news_of_term(post):
     return f"{post.user}’s term as {post.job_in_text} now ends on {dates.day(post.last_day)}"
 
 

@@ -135,11 +135,12 @@ def dismiss(succession, *, by):
         ending = list(school.memberships.not_ended().select_related("group").order_by("pk"))
         for membership in ending:
             _end(membership, max(school.closes_on + ONE_DAY, membership.starts_on), by=by)
-        if not school.successions.not_dismissed().exists():  # organisers aren't told while there is a link
+        has_no_link = not school.successions.not_dismissed().exists()
+        if has_no_link:  # organisers aren't told while there is one
             ending = dict.fromkeys([*ending, *_ended_lately([school])])
         for membership in ending:
             _announce_closure(membership, by=by)
-        if ending and not school.successions.not_dismissed().exists():
+        if ending and has_no_link:
             line = f"{by} decided that {new} doesn’t follow {school}, so it won’t take its place in any group"
             outbox.tell(line + IF_WRONG, to=members.leaders_of(school), about=school, must_act=True, by=by)
 

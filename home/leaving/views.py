@@ -118,7 +118,7 @@ def _not_accepted_yet(post):
 
 def _would_be_lost(post):
     """A warning for each confidential part that only the person of `post` can read. Nobody else may know of these."""
-    for part in ConfidentialPart.objects.read_only_by(post.user, groups=leaving.groups_left_with(post)):
+    for part in ConfidentialPart.objects.with_sole_reader(post.user, groups=leaving.groups_left_with(post)):
         if post.user.has_perm(Permission.MEETING_RECORD, part):
             yield format_html(
                 'Only you can read a confidential part of the minutes of {}, {}. <a href="{}">Add another reader</a>, '

@@ -27,6 +27,7 @@ from ledger.vat import cost_of
 
 ADD_AGAIN = "Cancel and credit it instead, then add it again."
 ROUNDING_PENCE = 10
+"""How far the VAT on a fund's part can differ before that counts as another rate."""
 
 
 @dataclass

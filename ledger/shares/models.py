@@ -143,7 +143,7 @@ class ShareQuerySet(LineQuerySet):
         """Shares that were asked for, agreed or issued before the end of `year`, of what is delivered after it."""
         promised = Q(invoice__asked_at__date__lt=year.ends_on) | Q(agreement__agreed_at__date__lt=year.ends_on)
         promised |= Q(invoice__posting_on__lt=year.ends_on)
-        return self.alias(day=DELIVERED_ON).filter(STANDS, promised, day__gte=year.ends_on)
+        return self.standing().alias(day=DELIVERED_ON).filter(promised, day__gte=year.ends_on)
 
     def agreed_by_silence(self):
         """Shares issued in the last 12 months, and not cancelled, that the school was asked about and didn't answer."""

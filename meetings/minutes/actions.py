@@ -253,7 +253,7 @@ def send(meeting, *, held_over=(), by):
     return minutes
 
 
-def has_anything(meeting):
+def is_anything_minuted(meeting):
     """Whether the minutes of `meeting` have a note, a decision or an action. One query."""
     notes = Note.objects.filter(item__meeting=meeting).exclude(text="")
     return notes.values("pk").union(meeting.decisions.values("pk"), meeting.followups.values("pk")).exists()

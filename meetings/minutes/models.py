@@ -128,7 +128,7 @@ class ConfidentialPartQuerySet(ScopedQuerySet):
         """Those that name `user` as a reader. Nobody else gets any, whatever they may do otherwise."""
         return self.filter(readers=user)
 
-    def read_only_by(self, user, *, groups):
+    def with_sole_reader(self, user, *, groups):
         """Those of `groups` that nobody else can read."""
         own = self.filter(pk__in=self.read_by(user).values("pk"), meeting__group__in=groups)
         return own.alias(number=Count("readers")).filter(number=1).select_related("meeting__group").order_by("pk")

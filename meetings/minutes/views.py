@@ -131,7 +131,7 @@ def send(request, meeting):
         lambda form: actions.send(meeting, **form.cleaned_data, by=request.user),
         title="Send the minutes?" if meeting.group.is_closed else "Send the minutes for corrections?",
         warnings=[
-            *([] if refusal or actions.has_anything(meeting) else [NOTHING_WRITTEN]),
+            *([] if refusal or actions.is_anything_minuted(meeting) else [NOTHING_WRITTEN]),
             *(f"Check when “{followup}” is due. {why}" for followup, why in due_day_warnings.items()),
         ],
         happens=[

@@ -164,7 +164,7 @@ def booking(request, booking):
         "why_not_changed": actions.why_not_changed(booking, by=request.user),
         "later_weeks": Booking.objects.later_weeks(booking),
         "answers_for": booking.answers_for(request.user),
-        "may_change_use": booking.may_be_changed_by(request.user),
+        "may_change_use": booking.may_replace_figure(request.user),
         "delivery": booking.booked_by == request.user and Email.objects.about(booking).delivery(),
     }
     return render(request, "resources/bookings/detail.html", context)

@@ -306,8 +306,8 @@ def invoice(contract):
 
 
 def _shares_of_year(contract, first, after):
-    """The shares that stand of the invoices which the portal added for the year of `contract` from `first` until
-    `after`, and of their corrections."""
+    """The shares of the invoices that the portal added for `contract` between `first` and `after`, and of their
+    corrections. Leaves out what was withdrawn or cancelled."""
     shares = Share.objects.standing().filter(invoice__about=label_of(contract), net_pence__gt=0)
     added_on = TruncDate(Coalesce("invoice__corrects__drafted_at", "invoice__drafted_at"))
     return shares.alias(added_on=added_on).filter(added_on__gte=first, added_on__lt=after)

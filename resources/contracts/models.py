@@ -90,7 +90,7 @@ class ContractQuerySet(DatedQuerySet, ScopedQuerySet):
         ended = self.filter(at_renewal, ends_on__range=(today - EARLY, today), group__closed_at=None)
         return ended.filter(~Exists(later))
 
-    def to_see_to(self):
+    def needing_attention(self):
         """Those `to_give_notice` or `to_renew`, by their last day to give notice."""
         return (self.to_give_notice() | self.to_renew()).order_by("notice_on", "pk")
 

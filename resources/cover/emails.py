@@ -22,7 +22,7 @@ from resources.cover.links import answer_link
 BOTH_SIDES = {Role.HEAD, Role.SBM, Role.LENDER}
 TAKEN = "resources/cover/emails/taken"
 NOT_NEEDED = ["resources/cover/emails/withdrawn", "resources/cover/emails/not_you"]
-"""The emails by which the person who was to cover learns that they don't."""
+"""The emails that tell someone that they are no longer needed."""
 
 
 def who_is_told(cover):
@@ -58,7 +58,7 @@ def accepted(cover, *, by):
 
 
 def someone_else(cover, before, *, by):
-    """Say who comes instead of the person of the cover as it was `before`, who hears only that they aren't needed."""
+    """Say who comes now. Whoever was to come `before` hears only that they aren't needed."""
     told = who_is_told(cover)
     _send("accepted", cover, to=told, by=by, instead_of=before.who)
     if before.person and before.person not in told:

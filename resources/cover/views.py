@@ -141,7 +141,7 @@ def cover_request(request, cover):
         "may_accept": any(school.pk in own for school in schools),
         "people": [] if cover.why_closed or cover.school_id not in own else SupplyPerson.objects.for_cover(cover),
         "answers_for": cover.lender and cover.answers_for(request.user),
-        "may_change_use": cover.may_be_changed_by(request.user),
+        "may_change_use": cover.may_replace_figure(request.user),
         "may_carry_on": not cover.why_not_carried_on_by(request.user),
         "delivery": is_asker and Email.objects.about(cover).delivery(),
         "texts": is_asker and Text.objects.about(cover).delivery(),

@@ -36,12 +36,12 @@ def state(row, *, quantity, replaces_agreed=False, by):
 
     If that is what the other school said, both have agreed; otherwise the other school is asked to confirm it. What is
     free needs no second word. Cover that is agreed before its last day ends then. Raises ValidationError if
-    `why_not_used` says so, unless it `replaces_agreed` and `may_be_changed_by` allows that.
+    `why_not_used` says so, unless it `replaces_agreed` and `may_replace_figure` allows that.
     """
     row = type(row).objects.locked(row)
     if row.used_quantity == quantity and by in (row.stated_by, row.agreed_by):
         return row  # a second press
-    if replaces_agreed and row.may_be_changed_by(by):
+    if replaces_agreed and row.may_replace_figure(by):
         if row.used_quantity == quantity:
             return row
         emails.no_longer_agreed(row, by=by)

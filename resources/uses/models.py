@@ -142,8 +142,9 @@ class Used(Priced):
         return dates.first_of_next_month(timezone.localdate(self.agreed_at))
 
     @property
-    def can_be_changed(self):
-        """Whether it was agreed this month or last, has a price, and is on no recharge. One of 0 never gets any."""
+    def is_figure_open(self):
+        """Whether the agreed figure has a price and isn't recharged yet. A figure of 0 is never recharged, so it stays
+        open only until the end of the next month."""
         last_month = (first_of_month() - timedelta(days=1)).replace(day=1)
         is_recent = bool(self.agreed_at) and timezone.localdate(self.agreed_at) >= last_month
         return is_recent and not (self.recharge_id or self.is_free)
@@ -153,10 +154,10 @@ class Used(Priced):
         led = roles_of(user).places_with("school", BUDGET_HOLDERS)
         return [school for school in (self.lender, self.school) if school.pk in led]
 
-    def may_be_changed_by(self, user):
+    def may_replace_figure(self, user):
         """Whether `user` can replace the figure that both agreed. Until it's recharged the lender can, who would
         otherwise correct the recharge. The school that pays can't take back what it agreed."""
-        return self.can_be_changed and self.lender in self.sides_of(user)
+        return self.is_figure_open and self.lender in self.sides_of(user)
 
     def other_side(self, school):
         return self.school if school == self.lender else self.lender

@@ -17,10 +17,10 @@ DESERTED = "{} has closed, so nobody there can confirm your own figure. Arrange 
 def used_page(request, row, *, title, rows):
     """Say how much of `row` was used, or confirm with the same button what the other school said."""
     answers = row.answers_for(request.user)
-    may_change = row.may_be_changed_by(request.user)
+    may_change = row.may_replace_figure(request.user)
     other = row.other_side(actions.side_of(request.user, row))
     refusal = "" if may_change else row.why_not_used
-    if refusal and row.can_be_changed:
+    if refusal and row.is_figure_open:
         refusal += f" If that’s wrong, ask {row.lender} to change it."
     leads_both = len(row.sides_of(request.user)) > 1
     is_alone = leads_both and not (answers or row.is_free) and members.budget_holders([other]) == [request.user]
@@ -59,13 +59,13 @@ def used_page(request, row, *, title, rows):
         }
 
     shown = row.used_amount if row.stated_for else "nothing"
-    said = f"{other} says it was {row.used_amount}. That comes to {row.used_cost}." if answers else ""
+    their_figure = f"{other} says it was {row.used_amount}. That comes to {row.used_cost}." if answers else ""
     return form_page(
         request,
         UsedForm(request.POST or None, row=row),
         lambda form: actions.state(row, **form.cleaned_data, replaces_agreed=may_change, by=request.user),
         title=title,
-        lead=row.why_not_used if may_change else said,
+        lead=row.why_not_used if may_change else their_figure,
         shows=(f"{shown}, agreed" if may_change else shown, "Someone has changed or confirmed the figure. Check it."),
         rows=rows,
         warnings=warnings,

@@ -348,6 +348,6 @@ def test_an_agreed_nothing_is_final_after_the_next_month(cast, used, now):
         agreed = actions.state(used, quantity=Decimal(0), by=person)
 
     now.move_to("2027-02-28T09:00Z")
-    assert agreed.may_be_changed_by(cast.lender)
+    assert agreed.may_replace_figure(cast.lender)
     now.move_to("2027-03-01T09:00Z")
-    assert not agreed.may_be_changed_by(cast.lender)
+    assert not agreed.may_replace_figure(cast.lender)
