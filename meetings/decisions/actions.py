@@ -1,5 +1,5 @@
-"""Record what a meeting decides. Once the minutes have gone out, the schools that weren't there may reply. Its words
-can be corrected until the minutes are agreed."""
+"""Record what a meeting decides. Once the minutes have gone out, the schools that weren't there may reply. Until the
+minutes are agreed, its words can be corrected, and one that was forgotten can be added."""
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -11,7 +11,7 @@ from meetings.agenda import actions as agenda
 from meetings.attendance.register import own_last_days, schools_away
 from meetings.decisions import emails
 from meetings.decisions.models import Decision, Reply
-from meetings.minutes.drafts import lock_draft, lock_minutes
+from meetings.minutes.drafts import lock_draft, lock_minutes, lock_sent
 from meetings.models import AgendaItem, Meeting
 from meetings.terms import closures
 
@@ -32,6 +32,25 @@ def record(meeting, *, text, item=None, by):
 
 
 @transaction.atomic
+def add_late(meeting, *, text, item=None, by):
+    """Add a decision that minutes which have gone out lack. Everyone is told and the schools that weren't there are
+    asked, unless the group has closed. Raises ValidationError for a draft, and once the minutes are agreed."""
+    meeting = lock_sent(meeting, by=by)
+    if same := meeting.decisions.filter(item=item, text=text).first():
+        return same  # a second press
+    decision = Decision(meeting=meeting, item=item, text=text, object_by=last_day_to_reply(meeting), recorded_by=by)
+    decision.full_clean()
+    decision.save()
+    history.record(f"added the decision “{text}” after the minutes went out", by=by, group=meeting.group, about=meeting)
+    emails.added(decision, _schools_to_ask(meeting), by=by)
+    return decision
+
+
+def _schools_to_ask(meeting):
+    return [] if meeting.group.is_closed else schools_away(meeting)
+
+
+@transaction.atomic
 def change(decision, *, text, by):
     """Put a decision into other words. If the minutes have gone out, everyone is told and the schools that weren't
     there are asked again, unless the group has closed. Their objections stay, but not their agreement to the old words.
@@ -46,7 +65,7 @@ def change(decision, *, text, by):
         decision.object_by = last_day_to_reply(meeting)
         decision.replies.filter(choice=Reply.Choice.AGREE).delete()
         history.record(f"corrected “{before}” to “{text}”", by=by, group=meeting.group, about=meeting)
-        emails.corrected(decision, before, [] if meeting.group.is_closed else schools_away(meeting), by=by)
+        emails.corrected(decision, before, _schools_to_ask(meeting), by=by)
     decision.save()
 
 

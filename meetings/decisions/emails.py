@@ -51,23 +51,35 @@ def what_you_missed(meeting, decisions, schools, *, own_day=None, by):
     return told
 
 
+def added(decision, schools, *, by):
+    """Ask the people of `schools`, which weren't there, about a decision that the minutes lacked. The others read of it
+    in their summary."""
+    line = f"{by} added this decision to the minutes of “{decision.meeting}”"
+    _ask("meetings/decisions/emails/added", decision, schools, line_for_others=line, by=by)
+
+
 def corrected(decision, before, schools, *, by):
-    """Ask the people of `schools`, which weren't there, about the new words. The others read of it in their summary."""
+    """The same about the new words of a decision."""
+    line = f"{by} corrected this decision. It said: {before}"
+    _ask("meetings/decisions/emails/corrected", decision, schools, line_for_others=line, before=before, by=by)
+
+
+def _ask(template, decision, schools, *, line_for_others, by, **context):
     meeting, invited = decision.meeting, invited_to(decision.meeting)
     asked = _schools_by_person(invited, schools)
     outbox.send(
-        "meetings/decisions/emails/corrected",
+        template,
         to=asked,
         about=decision,
         by=by,
         each=lambda person: {"links": [(school, reply_link(decision, school, person)) for school in asked[person]]},
         meeting=meeting,
         decision=decision,
-        before=before,
+        **context,
     )
     others = [person for person in invited.people if person not in asked]
     url = meeting.group.get_absolute_url() if meeting.group.is_closed else ""  # its schools can't open the decision
-    outbox.tell(f"{by} corrected this decision. It said: {before}", to=others, about=decision, url=url, by=by)
+    outbox.tell(line_for_others, to=others, about=decision, url=url, by=by)
 
 
 def was_there(meeting, school, *, by):

@@ -1,5 +1,6 @@
 """Record who does what after a meeting. Once the minutes have gone out its owner accepts it or passes it on, and does
-it or drops it. What the minutes say of it can be corrected until they are agreed."""
+it or drops it. Until the minutes are agreed, what they say of it can be corrected, and one that was forgotten can be
+added."""
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -10,9 +11,11 @@ from clusters.permissions.table import Permission
 from common import dates
 from meetings.followups.models import FRESH, Followup
 from meetings.invited import takes_part, who_may_see
-from meetings.minutes.drafts import lock_draft, lock_minutes
+from meetings.minutes.drafts import lock_draft, lock_minutes, lock_sent
 from meetings.models import Meeting
 from outbox import actions as outbox
+
+NEEDS_WHO_AND_WHEN = "The minutes have gone out, so an action needs a person and a day."
 
 
 @transaction.atomic
@@ -27,6 +30,22 @@ def record(meeting, *, text, owner=None, due_on=None, item=None, by):
 
 
 @transaction.atomic
+def add_late(meeting, *, text, owner=None, due_on=None, item=None, by):
+    """Add an action that minutes which have gone out lack, and tell `owner` in the daily summary. Raises
+    ValidationError for a draft, once the minutes are agreed, and without a person who can see the meeting and a day."""
+    meeting = lock_sent(meeting, by=by)
+    if not (owner and due_on):
+        raise ValidationError(NEEDS_WHO_AND_WHEN)
+    if same := meeting.followups.filter(item=item, text=text, owner=owner, due_on=due_on).first():
+        return same  # a second press
+    followup = _save(Followup(meeting=meeting, item=item, recorded_by=by), text=text, owner=owner, due_on=due_on, by=by)
+    _record(f"added the action “{followup.in_minutes}” after the minutes went out", followup, by=by)
+    line = f"{by} added to the minutes: {followup.in_minutes}"
+    outbox.tell(line, to=[owner], about=followup, must_act=True, day=due_on, by=by)
+    return followup
+
+
+@transaction.atomic
 def change(followup, *, text, owner=None, due_on=None, by):
     """Change what is to be done, who does it or by when. Once the minutes have gone out, those it concerns are told.
 
@@ -37,7 +56,7 @@ def change(followup, *, text, owner=None, due_on=None, by):
     if (followup.text, followup.named_owner, followup.due_on) == (text, owner, due_on):
         return followup  # a second press
     if meeting.minutes.sent_at and not (owner and due_on):
-        raise ValidationError("The minutes have gone out, so an action needs a person and a day.")
+        raise ValidationError(NEEDS_WHO_AND_WHEN)
     concerned = {followup.owner, followup.named_owner, owner}
     if owner == followup.named_owner:
         owner = followup.owner  # whoever it was passed on to keeps it

@@ -50,7 +50,15 @@ def lock_draft(meeting, *, by):
     """The same for adding or removing decisions and actions, which ends when the minutes go out."""
     meeting = lock_minutes(meeting, by=by)
     if meeting.minutes.sent_at:
-        raise ValidationError("The minutes have gone out, so this can’t be changed any more. Add a correction.")
+        raise ValidationError("The minutes have gone out, so this can’t be done any more. Correct them instead.")
+    return meeting
+
+
+def lock_sent(meeting, *, by):
+    """The same for adding what was forgotten, which tells people at once, so it isn't for a draft."""
+    meeting = lock_minutes(meeting, by=by)
+    if not meeting.minutes.sent_at:
+        raise ValidationError("These minutes are still being written.")
     return meeting
 
 

@@ -31,11 +31,14 @@ class Part:
 
     @property
     def late_change(self):
-        """A sentence if the note was changed after the minutes went out; else empty."""
-        sent_at = self.note and self.item.meeting.minutes.sent_at
-        if not sent_at or self.note.changed_at <= sent_at:
+        """A sentence if the note was changed, or a decision or action added, after the minutes went out; else empty."""
+        moments = [each.recorded_at for each in (*self.decisions, *self.followups)]
+        if self.note:
+            moments.append(self.note.changed_at)
+        sent_at = moments and self.item and self.item.meeting.minutes.sent_at
+        if not sent_at or max(moments) <= sent_at:
             return ""
-        return f"Changed on {dates.day(self.note.changed_at)}, after the minutes went out."
+        return f"Changed on {dates.day(max(moments))}, after the minutes went out."
 
 
 def parts_of(meeting):

@@ -35,6 +35,7 @@ from meetings.schools import rows_of
 NO_ITEMS = "There is nothing on the agenda yet. Add what you talked about to the minutes first."
 REMOVED = "Someone has removed the open line. Press “Save” to keep it, or “Remove it”."
 REMOVED_FOR_GOOD = "Someone has removed the open line, and the minutes have gone out. Press “Remove it” to go on."
+JUST_GONE_OUT = "The minutes have just gone out, so people will be told of this. Press “Save” if you still want it."
 HAVE_CHANGED = "The minutes have changed since you opened this page, so nothing was done. Read them again first."
 NOTHING_WRITTEN = "These minutes have no notes, decisions or actions yet. Write them before you send them."
 GROUP_HAS_CLOSED = "The group has closed, so its schools can’t open the minutes or object. They can ask you for a copy"
@@ -65,10 +66,8 @@ def write(request, meeting):
                 line.remove(by=request.user)
                 writing.add_typed(meeting, request.POST, by=request.user)
                 return redirect(f"{request.path}#item-{line.item.pk}")
-            if line and do != "save" and line.was_removed:
-                raise ValidationError(REMOVED_FOR_GOOD if minutes and minutes.sent_at else REMOVED)
-            if line and do != "save" and line.is_a_correction:
-                raise ValidationError("Save your correction first, or press “Leave it as it is”.")
+            if line:
+                _check_may_be_saved(line, do, minutes)
             if do and (not line or not line.form.has_changed() or line.save(by=request.user)):
                 address = writing.follow_button(meeting, request.POST, by=request.user)
                 return redirect(address + line.query_and_anchor if line and address == request.path else address)
@@ -93,6 +92,17 @@ def write(request, meeting):
         "also_writing": writing.others(meeting, request.user),
     }
     return render(request, "meetings/minutes/write.html", context)
+
+
+def _check_may_be_saved(line, do, minutes):
+    """Any button saves the open `line`, unless that would surprise whoever pressed it."""
+    is_sent = minutes and minutes.sent_at
+    if line.was_removed and (is_sent or do != "save"):
+        raise ValidationError(REMOVED_FOR_GOOD if is_sent else REMOVED)
+    if line.is_a_correction and do != "save":
+        raise ValidationError("Save your correction first, or press “Leave it as it is”.")
+    if line.is_a_correction and not line.is_known_to_be_late:
+        raise ValidationError(JUST_GONE_OUT)
 
 
 @requires(Permission.MEETING_MOVE, on=Meeting)
@@ -136,7 +146,7 @@ def send(request, meeting):
         ],
         happens=[
             *([GROUP_HAS_CLOSED] if meeting.group.is_closed else replies),
-            "You can correct the minutes until they’re agreed, but not add or remove decisions and actions",
+            "You can correct the minutes until they’re agreed, but not remove decisions or actions",
             *members.not_signed_up(signed_up),
         ],
         told=emails.who_is_told(meeting),

@@ -50,8 +50,15 @@ class DraftLine:
 
     @property
     def is_a_correction(self):
-        """Whether it changes minutes that have gone out. People are told of that, so only "Save" saves it."""
-        return bool(self.row and self.item.meeting.minutes.sent_at and self.form.has_changed())
+        """Whether it changes minutes that have gone out, or adds to them. People are told of that, so only "Save" saves
+        it, on a page that says so."""
+        minutes = getattr(self.item.meeting, "minutes", None)
+        return bool(minutes and minutes.sent_at and self.form.has_changed())
+
+    @property
+    def is_known_to_be_late(self):
+        """Whether the page that sent it said that the minutes have gone out."""
+        return "late" in self.form.data
 
     @property
     def was_removed(self):
@@ -80,7 +87,8 @@ class DraftLine:
             if self.row:
                 self._actions.change(self.row, **self.form.cleaned_data, by=by)
             else:
-                self.row = self._actions.record(self.item.meeting, item=self.item, **self.form.cleaned_data, by=by)
+                record = self._actions.add_late if self.is_known_to_be_late else self._actions.record
+                self.row = record(self.item.meeting, item=self.item, **self.form.cleaned_data, by=by)
                 saved_as = f"{self.name.partition('-')[0]}-{self.item.pk}-{self.row.pk}"
                 if "-new" in self.name:
                     caches["forms"].set(self.name, saved_as, DAY)

@@ -267,7 +267,7 @@ def test_a_decision_points_to_corrections_of_agreed_minutes(cast, sent, decision
 
 def test_no_other_button_than_save_sends_a_correction(cast, sent, decision, sign_in):
     client, page = sign_in(cast.organiser), reverse("meetings:write_minutes", args=[sent.pk])
-    typed = {"line": f"decision-{sent.agenda.first().pk}-{decision.pk}", "line-text": "We don’t"}
+    typed = {"line": f"decision-{sent.agenda.first().pk}-{decision.pk}", "line-text": "We don’t", "late": "yes"}
 
     refused = text(client.post(page, typed | {"do": f"here-{cast.moss_bank.pk}"}))
 
