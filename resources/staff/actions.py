@@ -25,6 +25,7 @@ from resources.uses.actions import CFR_CODES, issue
 LONGEST_ABSENCE = timedelta(days=14)
 """For an absence that a school enters, and not the employer."""
 PRICE_IS_AGREED = "A school has agreed to this price. For another one, stop sharing and start again."
+LAST_DAY_IS_AGREED = "A school has agreed to these dates. You can stop sharing sooner, or share them again afterwards."
 
 
 @transaction.atomic
@@ -32,13 +33,19 @@ def share(shared, *, by):
     """Begin the timetable of someone who works at a school. Nobody is asked before it has times."""
     shared.group = Group.objects.lock_open(shared.group)
     refuse_outsiders(shared.group, [shared.employer])
-    staff = Post.objects.on(shared.last_day).of_staff().filter(school=shared.employer)
-    if shared.person and not staff.filter(user=shared.person):
-        raise ValidationError({"last_day": f"{shared.person} will have left {shared.employer}. Choose an earlier day"})
+    _check_last_day(shared)
     shared.shared_by, shared.charged_until = by, shared.starts_on
     constraints.save(shared)
     _record("shares someone", shared, shared.employer, by=by)
     return shared
+
+
+def _check_last_day(shared):
+    if shared.last_day < timezone.localdate():
+        raise ValidationError({"last_day": "The last day has passed. Check the year"})
+    staff = Post.objects.on(shared.last_day).of_staff().filter(school=shared.employer)
+    if shared.person and not staff.filter(user=shared.person):
+        raise ValidationError({"last_day": f"{shared.person} will have left {shared.employer}. Choose an earlier day"})
 
 
 @transaction.atomic
@@ -53,11 +60,38 @@ def change_price(shared, *, rate_pence, vat_percent, by):
     shared.rate_pence, shared.rate_unit = rate_pence, Unit.HOUR if rate_pence else ""
     shared.vat_percent = vat_percent
     constraints.save(shared)
+    _take_back_questions(shared)
+    _record("changed the price for sharing someone", shared, shared.employer, by=by)
+
+
+@transaction.atomic
+def change_last_day(shared, *, last_day, by):
+    """Correct until when someone is shared. Schools that were asked must be asked again. Raises ValidationError once
+    one has agreed."""
+    shared = SharedPerson.objects.locked(shared)
+    if shared.has_agreed_price():
+        raise ValidationError(LAST_DAY_IS_AGREED)
+    if last_day == shared.last_day:
+        return
+    times = WeeklyTime.objects.filter(shared=shared)
+    latest = max([shared.starts_on, *times.values_list("starts_on", flat=True)])
+    if last_day < latest:
+        raise ValidationError({"last_day": f"Choose a day from {dates.day(latest)}, when the timetable begins"})
+    before, shared.ends_on = shared.ends_on, last_day + DAY
+    _check_last_day(shared)
+    constraints.save(shared)
+    times.filter(ends_on__gte=min(before, shared.ends_on)).update(ends_on=shared.ends_on)
+    _take_back_questions(shared)
+    _record("changed the last day of sharing someone", shared, shared.employer, by=by)
+
+
+def _take_back_questions(shared):
+    """What the schools were asked has changed, and none has agreed yet."""
     others = shared.schools.exclude(school=shared.employer)
     for sharing in others:
         outbox.withdraw(about=sharing)
-    others.update(asked_at=None, declined_at=None)
-    _record("changed the price for sharing someone", shared, shared.employer, by=by)
+    if others.update(asked_at=None, declined_at=None):
+        emails.still_to_ask(shared)
 
 
 @transaction.atomic
@@ -80,6 +114,7 @@ def add_time(time, *, schools, by):
             same, changed = {"shared": shared, "school": school}, {"asked_at": None, "declined_at": None}
             sharing, _ = SharingSchool.objects.update_or_create(**same, agreed_at=None, defaults=changed)
             outbox.withdraw(about=sharing)
+            emails.still_to_ask(shared)
         sharing.times.add(time)
     return time
 
@@ -95,7 +130,16 @@ def add_times(time, *, weekdays, schools, by):
         except ValidationError as refusal:
             if BUSY not in refusal.messages:
                 raise
-            raise ValidationError(f"{each.get_weekday_display()}: {BUSY}") from refusal
+            raise ValidationError(f"{each.get_weekday_display()}: {BUSY} {_how_to_free(each)}") from refusal
+
+
+def _how_to_free(time):
+    """What to do about the times that are in the way of `time`."""
+    same_day = WeeklyTime.objects.filter(shared=time.shared, weekday=time.weekday, ends_on__gt=time.starts_on)
+    in_the_way = same_day.filter(starts__lt=time.ends, ends__gt=time.starts).order_by("ends_on").last()
+    if in_the_way and in_the_way.ends_on < time.shared.ends_on:
+        return f"Or choose a first day after {dates.day(in_the_way.last_day)}, when that ends."
+    return "To change a time, or add a school to it, end it in the timetable and add it again."
 
 
 @transaction.atomic
@@ -110,6 +154,7 @@ def ask(shared, *, by):
         sharing.asked_at, sharing.asked_by = timezone.now(), by
         sharing.save()
         emails.asked(sharing, by=by)
+    emails.take_back_still_to_ask(shared)
     return shared
 
 
@@ -171,12 +216,13 @@ def _end_times_that_nobody_gets(shared, leaving):
     staying, ends_on = shared.schools.filter(ends_on=None), leaving.ends_on
     times = WeeklyTime.objects.filter(shared=shared, schools__school=leaving.school).exclude(schools__in=staying)
     times.filter(starts_on__lt=ends_on, ends_on__gt=ends_on).update(ends_on=ends_on)
+    times.filter(starts_on__gte=ends_on).delete()
 
 
 @transaction.atomic
-def end(shared, times, *, last_day, by):
+def end(shared, times, *, last_day, is_stopping=False, by):
     """End `times` after `last_day`, and tell the schools that get them. Those to which no school has agreed are
-    deleted."""
+    deleted. Unless the employer `is_stopping` altogether, other times may follow."""
     shared = SharedPerson.objects.locked(shared)
     if last_day < timezone.localdate():
         raise ValidationError({"last_day": "The day must be today or later"})
@@ -195,21 +241,25 @@ def end(shared, times, *, last_day, by):
     for sharing in SharingSchool.objects.filter(shared=shared, times=None, agreed_at=None):
         emails.no_longer_asked(sharing, shared, by=by)
         sharing.delete()
-    emails.ended(shared, ended, last_day, by=by)
+    if not SharingSchool.objects.filter(shared=shared, asked_at=None, agreed_at=None).exists():
+        emails.take_back_still_to_ask(shared)
+    emails.ended(shared, ended, last_day, is_stopping=is_stopping, by=by)
     return shared
 
 
 @transaction.atomic
 def stop(shared, *, last_day, by):
-    """Stop sharing someone after `last_day`. Nothing is left of them if they never came."""
-    shared = end(shared, list(shared.times), last_day=last_day, by=by)
+    """Stop sharing someone after `last_day`. Nothing is left of them if they never came. Returns whether something
+    is."""
+    shared = end(shared, list(shared.times), last_day=last_day, is_stopping=True, by=by)
     _record("stops sharing someone", shared, shared.employer, by=by)
     if WeeklyTime.objects.filter(shared=shared).exists():
         shared.ends_on = min(shared.ends_on, last_day + DAY)
         shared.save()
-    else:
-        outbox.take_back_all(about=shared)
-        shared.delete()
+        return True
+    outbox.take_back_all(about=shared)
+    shared.delete()
+    return False
 
 
 @transaction.atomic
@@ -252,17 +302,28 @@ def be_away(absence, *, by):
         raise ValidationError({"last_day": f"Choose a day up to {dates.day(shared.last_day)}, when the sharing ends"})
     if not shared.charged_until <= absence.starts_on < absence.ends_on:
         runs = f"{dates.day(shared.charged_until)} to {dates.day(shared.last_day)}"
-        why = ". Earlier days have already been charged" if shared.charged_until > shared.starts_on else ""
+        charged = f". Earlier days have already been charged, but {shared.employer} can correct the recharge"
+        why = charged if shared.charged_until > shared.starts_on else ""
         raise ValidationError({"starts_on": f"Choose days from {runs}{why}"})
     if absence.school_id != shared.employer_id and _with_those_nearby(absence) > LONGEST_ABSENCE:
         problem = f"Enter up to 2 weeks of visits. For more, ask {shared.employer} to change the timetable, or leave"
         raise ValidationError({"last_day": problem})
     if absence.school_id != shared.employer_id and not _has_visit(absence):
         raise ValidationError({"starts_on": f"{absence.school} has no visit then. Choose the day of the visit"})
+    if not visits(shared, absence.starts_on, absence.last_day):
+        raise ValidationError({"starts_on": "The timetable has no visit then. Choose the day of the visit"})
     absence.said_by = by
     constraints.save(absence)
     emails.away(absence, by=by)
     return absence
+
+
+def lost_for_good(absence):
+    """The Visits that the employer calls off with `absence` and couldn't bring back, because they are over."""
+    if absence.school_id != absence.shared.employer_id or absence.shared.is_free:
+        return []
+    found = visits(absence.shared, absence.starts_on, min(absence.last_day, timezone.localdate()))
+    return [visit for visit in found if visit.takes_place and visit.ends_at <= timezone.now()]
 
 
 def _has_visit(absence):
@@ -287,7 +348,9 @@ def come_after_all(absence, *, by):
     earliest = _first_day_to_come(shared, absence) if is_from_today(absence, by=by) else shared.charged_until
     first = max(absence.starts_on, earliest)
     if first >= absence.ends_on:
-        raise ValidationError("These days have passed or have already been charged.")
+        raise ValidationError(
+            "These days have passed or have already been charged. To charge for them, add a shared invoice."
+        )
     same = shared.absences.filter(pk=absence.pk, ends_on__gt=first)
     if same.update(ends_on=first) if absence.starts_on < first else same.delete()[0]:
         absence.starts_on = first

@@ -12,6 +12,18 @@ from resources.cover.models import CoverRequest
 from resources.staff.models import DAY, WeeklyTime
 from resources.staff.timetable import AWAY, CLOSED_FOR_GOOD, coming_months, is_at_work, visits
 
+STILL_TO_ASK = "The timetable has times that the schools haven’t been asked about. Nothing is charged until they agree"
+
+
+def still_to_ask(shared):
+    """The employer's leaders, also whoever changed the timetable, unless they ask the schools before their summary."""
+    take_back_still_to_ask(shared)
+    outbox.tell(STILL_TO_ASK, to=members.budget_holders([shared.employer]), about=shared, must_act=True)
+
+
+def take_back_still_to_ask(shared):
+    outbox.take_back(STILL_TO_ASK, about=shared)
+
 
 def asked(sharing, *, by):
     """Ask the leaders of a school, with what it would cost. The person reads that it's asked."""
@@ -36,15 +48,14 @@ def answered(sharing, news, *, must_act=False, by):
     outbox.tell(f"{sharing.school} {news}", to=to, about=shared, must_act=must_act, by=by)
 
 
-def ended(shared, times, last_day, *, by):
+def ended(shared, times, last_day, *, is_stopping, by):
     """The schools that had agreed, and the person, learn what ends: `times` is {weekly time: the SharingSchools}."""
     if times:
         schools = {each.school for those in times.values() for each in those}
         has_closed = by is None and School.objects.already_gone().filter(pk=shared.employer_id).exists()
         schools |= {shared.employer} if has_closed else set()
         to = [*members.budget_holders(schools), *filter(None, [shared.person])]
-        left = WeeklyTime.objects.filter(shared=shared)
-        rest = {"has_timetable": left.exists(), "goes_on": left.filter(ends_on__gt=last_day + DAY).exists()}
+        rest = {"has_timetable": WeeklyTime.objects.filter(shared=shared).exists(), "goes_on": not is_stopping}
         rest |= {"has_closed": has_closed, "overcharged": has_closed and _overcharged(shared, shared.employer)}
         # An officer who ends the person's job would read who was shared in the emails sent on their behalf.
         sender = by if by and by.has_perm(Permission.STAFF_VIEW, shared) else None
@@ -105,6 +116,8 @@ def away(absence, *, by, is_back=False):
             line += "" if is_back else f". You join a lesson there then{pays}"
             outbox.tell(line, to=guests, about=shared, must_act=True, day=day, by=by)
         return
+    line = f"{by} has withdrawn this: {absence}" if is_back else f"{by} told the schools that you’re {absence}"
+    outbox.tell(line, to=filter(None, [shared.person]), about=shared, must_act=True, by=by)
     missed = {}
     for visit in visits(shared, absence.starts_on, absence.last_day):
         for sharing in visit.schools:

@@ -157,7 +157,16 @@ class WeeklyTimeForm(forms.ModelForm):
         self.fields["place"].required = False
         self.fields["place"].empty_label = "Choose a school"
         self.fields["weeks"].help_text = f"The first is the week of {dates.short_day(shared.starts_on)}"
-        self.initial["starts_on"] = max(shared.starts_on, timezone.localdate())
+        self.initial["starts_on"] = first = max(shared.starts_on, timezone.localdate())
+        if ending := [time for time in shared.times if first < time.ends_on < shared.ends_on]:
+            self._follow(max(ending, key=lambda time: time.ends_on))
+
+    def _follow(self, ending):
+        """A new time mostly takes the place of one that is `ending`. Beside it, the school would pay for both."""
+        self.initial["starts_on"] = ending.ends_on
+        self.fields["starts_on"].help_text = f"The last day of “{ending}” is {dates.day(ending.last_day)}"
+        usual = "weekday", Row("starts", "ends"), "schools"
+        self.helper = FormLayout(*usual, "starts_on", Details("More choices", "place", "weeks"))
 
     def clean(self):
         cleaned = super().clean()
@@ -172,7 +181,7 @@ class WeeklyTimeForm(forms.ModelForm):
 
 
 class LastDayForm(forms.Form):
-    last_day = DateField(label="Last day", initial=timezone.localdate, help_text="For example, 31 3 2027")
+    last_day = DateField(label="Last day", help_text="For example, 31 3 2027")
 
     def __init__(self, *args, latest, **kwargs):
         super().__init__(*args, **kwargs)
@@ -183,6 +192,12 @@ class LastDayForm(forms.Form):
         if day > self.latest:
             raise forms.ValidationError(f"The last day is already {dates.day(self.latest)}. You can’t make it later")
         return day
+
+
+class OtherLastDayForm(SharedForm, forms.Form):
+    """Another last day, also a later one, while no school has agreed."""
+
+    last_day = DateField(label="Last day", validators=[refuse_unlikely])
 
 
 class AwayForm(PeriodForm):

@@ -21,11 +21,12 @@ from resources.models import Absence, SharedPerson, SharingSchool, WeeklyTime
 from resources.prices import amount
 from resources.schools import own_schools, schools_that_share
 from resources.staff import actions
-from resources.staff.forms import AwayForm, LastDayForm, PriceForm, ShareForm, WeeklyTimeForm
+from resources.staff.forms import AwayForm, LastDayForm, OtherLastDayForm, PriceForm, ShareForm, WeeklyTimeForm
 from resources.staff.timetable import AWAY, Total, coming_months, unknown_terms, visits
 
 COMING_UP = 8
 CLOSED = "The group has closed, so you can’t agree to this any more. You can still say no."
+ASK_AGAIN = "If you’ve already asked the schools, you’ll need to ask them again"
 FREE_DAYS = "Holidays, closed days and days when they’re away cost nothing"
 
 
@@ -98,7 +99,7 @@ def shared_person(request, shared):
         "led": led,
         "runs": runs,
         "takes_part": runs or any(each.agreed_at for each in own),
-        "may_change_price": runs and not shared.is_over and not shared.has_agreed_price(),
+        "may_change_last_day": runs and not shared.is_over and not shared.has_agreed_price(),
     }
     return render(request, "resources/staff/detail.html", context)
 
@@ -132,8 +133,22 @@ def change_price(request, shared):
         PriceForm(request.POST or None, shared=shared),
         lambda form: actions.change_price(shared, **form.cleaned_data, by=request.user),
         title=f"Change the price for {shared.name}",
-        happens=["If you’ve already asked the schools, you’ll need to ask them again"],
+        happens=[ASK_AGAIN],
         refusal=actions.PRICE_IS_AGREED if shared.has_agreed_price() else "",
+        back=shared,
+    )
+
+
+@requires(Permission.STAFF_RUN, on=SharedPerson)
+def change_last_day(request, shared):
+    """Correct the last day while no school has agreed to it."""
+    return form_page(
+        request,
+        OtherLastDayForm(request.POST or None, initial={"last_day": shared.last_day}),
+        lambda form: actions.change_last_day(shared, last_day=form.cleaned_data["last_day"], by=request.user),
+        title=f"Change the last day for {shared.name}",
+        happens=[ASK_AGAIN],
+        refusal=actions.LAST_DAY_IS_AGREED if shared.has_agreed_price() else "",
         back=shared,
     )
 
@@ -142,7 +157,7 @@ def change_price(request, shared):
 def add_weekly_time(request, shared):
     """Add one time after the other."""
     times = [
-        (time.when, listed([each.school.short_name for each in those]))
+        (time.when, listed([each.school.short_name for each in those]) + _until(time))
         for time, those in shared.times.items()
         if not time.is_over
     ]
@@ -160,10 +175,14 @@ def add_weekly_time(request, shared):
         rows=times,
         button="Add this time",
         refusal="This has ended." if shared.is_over else "",
-        done="Added. Add the next time, or go back when the timetable is complete.",
+        done="Added. Add the next time, or go back to the timetable and ask the schools, even if you’ve asked before.",
         back=shared,
         back_label="Back to the timetable",
     )
+
+
+def _until(time):
+    return f". Only until {dates.day(time.last_day)}" if time.ends_on < time.shared.ends_on else ""
 
 
 @requires(Permission.STAFF_RUN, on=SharedPerson)
@@ -236,9 +255,7 @@ def _why(shared, sharing):
                 text += f" at {shared.price}: {pounds(net)}" + (" without VAT" if vat else "")
             if len(schools) > 1:
                 text += f", shared equally by {len(schools)} schools"
-            if time.ends_on < shared.ends_on:
-                text += f". Only until {dates.day(time.ends_on - timedelta(days=1))}"
-            yield time.when, text
+            yield time.when, text + _until(time)
 
 
 def _last_day_of_notice(shared):
@@ -273,7 +290,12 @@ def leave_shared_person(request, sharing):
 def end_weekly_time(request, time):
     """End one time of the week."""
     shared = time.shared
-    return _end_page(request, time, f"End {time}", lambda day: actions.end(shared, [time], **day), back=shared)
+
+    def end(last_day):
+        actions.end(shared, [time], last_day=last_day, by=request.user)
+
+    deleted = "If no school has agreed to it, or it hasn’t begun by then, it’s deleted straight away"
+    return _end_page(request, time, end, title=f"End {time}", deleted=deleted, done="Saved.", back=shared)
 
 
 @requires(Permission.STAFF_RUN, on=SharedPerson)
@@ -281,24 +303,27 @@ def stop_sharing(request, shared):
     """End the whole timetable."""
     is_in_group = request.user.has_perm(Permission.STAFF_SHARE, shared.group)
     back = reverse("resources:shared_staff", args=[shared.group.slug]) if is_in_group else "home"
-    return _end_page(request, shared, f"Stop sharing {shared.name}", lambda day: actions.stop(shared, **day), back=back)
+    return _end_page(
+        request,
+        shared,
+        lambda last_day: actions.stop(shared, last_day=last_day, by=request.user),
+        title=f"Stop sharing {shared.name}",
+        deleted="Times that no school has agreed to are deleted straight away. If none is left, so is everything else",
+        done=lambda is_kept: "Saved." if is_kept else f"We’ve deleted the price and timetable of {shared.name}.",
+        back=back,
+    )
 
 
-def _end_page(request, ending, title, act, *, back):
+def _end_page(request, ending, act, *, deleted, **page):
     return form_page(
         request,
         LastDayForm(request.POST or None, latest=ending.last_day),
-        lambda form: act({**form.cleaned_data, "by": request.user}) and None,
-        title=title,
-        happens=[
-            "Schools that agreed get an email, and pay nothing for later days",
-            "Any times that no school has agreed to are deleted straight away",
-        ],
+        lambda form: act(form.cleaned_data["last_day"]),
+        happens=["Schools that agreed get an email, and pay nothing for later days", deleted, "You can’t undo this"],
         button="End it",
         stops=True,
         refusal="This has ended." if ending.is_over else "",
-        done="Saved.",
-        back=back,
+        **page,
     )
 
 
@@ -320,9 +345,22 @@ def be_away(request, shared):
             else f"You don’t pay for these days. We’ll tell {shared.employer}"
         ],
         refusal="This has ended and has already been charged." if shared.charged_until >= shared.ends_on else refusal,
-        done="Saved.",
+        check=_check_past_visits,
+        button="Save",
         back=shared,
     )
+
+
+def _check_past_visits(form):
+    """A second page if more than one day's visits that are over would never be charged: a wrong first day does that."""
+    lost = actions.lost_for_good(form.instance)
+    if len({visit.day for visit in lost}) < 2:
+        return None
+    return {
+        "title": "Check the visits that were missed",
+        "rows": [(dates.near_day(visit.day), f"{visit.time.hours_of_day}, {visit.time.place}") for visit in lost],
+        "happens": ["Nobody pays for these visits", "You can’t undo this for days that have passed"],
+    }
 
 
 @requires(Permission.STAFF_ANSWER, on=Absence)

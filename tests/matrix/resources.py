@@ -62,6 +62,7 @@ resources:share_person    in   -   -    -   yes no  yes  yes  yes no    no   no 
 resources:shared_person   in   -   -    -   yes -   yes  yes  yes -     -    -    -     -    -     -   -
 resources:add_weekly_time in   -   -    -   no  -   no   yes  yes -     -    -    -     -    -     -   -
 resources:change_price    in   -   -    -   no  -   no   yes  yes -     -    -    -     -    -     -   -
+resources:change_last_day in   -   -    -   no  -   no   yes  yes -     -    -    -     -    -     -   -
 resources:ask_to_share    in   -   -    -   no  -   no   yes  yes -     -    -    -     -    -     -   -
 resources:stop_sharing    in   -   -    -   no  -   no   yes  yes -     -    -    -     -    -     -   -
 resources:be_away         in   -   -    -   yes -   yes  yes  yes -     -    -    -     -    -     -   -
@@ -152,7 +153,8 @@ def stage(cast):
     time = {"weekday": 0, "starts": "09:00", "ends": "12:00", "place": cast.moss_bank}
     monday = sharing.times.create(shared=therapist, **time, **period)
     absence = therapist.absences.create(school=cast.brook_lane, said_by=cast.organiser, **period)
-    staff = ("shared_person", "add_weekly_time", "ask_to_share", "change_price", "stop_sharing", "be_away")
+    staff = ("shared_person", "add_weekly_time", "ask_to_share", "change_price", "change_last_day")
+    staff += ("stop_sharing", "be_away")
     covers = ("cover_request", "offer_cover", "withdraw_cover", "cancel_cover", "confirm_cover", "widen_cover")
     covers += ("send_someone_else",)
     covers += ("carry_on_cover",)

@@ -146,7 +146,8 @@ def test_of_several_days_the_one_that_is_taken_is_named_once(cast, therapist, ad
     with pytest.raises(ValidationError) as refusal:
         actions.add_times(weekly, weekdays=[2, 3], schools=[cast.ferndale], by=cast.lender)
 
-    assert refusal.value.messages == ["Thursday: This person is somewhere else at that time. Choose another time."]
+    (message,) = refusal.value.messages
+    assert message.startswith("Thursday: This person is somewhere else at that time. Choose another time. To change")
     assert WeeklyTime.objects.count() == 1
 
 
@@ -329,7 +330,7 @@ def test_the_employer_ends_a_time_and_what_nobody_agreed_to_is_gone(cast, therap
     actions.end(therapist, [thursday, friday], last_day=date(2027, 1, 15), by=cast.lender)
 
     assert list(WeeklyTime.objects.values_list("weekday", "ends_on")) == [(3, date(2027, 1, 16))]
-    assert "no longer shared after Friday 15 January 2027" in emails_to(cast.sbm)[-1].subject
+    assert "the timetable changes after Friday 15 January 2027" in emails_to(cast.sbm)[-1].subject
     assert charged_in(now, 2) == {"Moss Bank Primary School": 2 * 3 * 3800}
 
 
