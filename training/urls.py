@@ -53,6 +53,7 @@ urlpatterns = [
     path("events/<int:pk>/guests/", tickets.guests, name="guests"),
     path("events/<int:pk>/guests/remove/", tickets.remove_guest, name="remove_guest"),
     path("events/<int:pk>/guests/let-in/", tickets.let_in, name="let_in"),
+    path("events/<int:pk>/guests/add/", tickets.add_walk_in, name="add_walk_in"),
     path("answer/ticket/<str:token>/", tickets.ticket, name="ticket"),
     path("answer/ticket/<str:token>/cancel/", tickets.cancel_ticket, name="cancel_ticket"),
     path("answer/feedback/<str:token>/", feedback.feedback, name="feedback"),

@@ -15,7 +15,7 @@ from funding.models import FundingRequest
 from funding.requests import removing
 from home.personal_data.actions import erase
 from outbox.models import Email, Text
-from training.models import Ticket
+from training.models import Place, Ticket
 
 
 @dataclass(frozen=True)
@@ -88,6 +88,12 @@ PERIODS = [
         days=28,
         older_than=lambda moment: Ticket.objects.filter(event__session__ends_at__lt=moment),
         forget=lambda ticket: ticket.delete(),
+    ),
+    Period(
+        "Names of people who came to an event without booking",
+        days=28,
+        older_than=lambda moment: Place.objects.walked_in().filter(session__ends_at__lt=moment),
+        forget=lambda place: Place.objects.filter(pk=place.pk).update(typed_name=""),
     ),
     Period(
         "Emails about events to people without an account",

@@ -53,6 +53,7 @@ training:publish_event      in   -   -    -   no  no  no   no   yes no    no   y
 training:invite_groups      in   -   -    -   no  no  no   no   yes no    no   yes  no    -    -     -   yes
 training:cancel_event       in   -   -    -   no  no  no   no   yes no    no   yes  no    -    -     -   yes
 training:guests             in   -   -    -   no  no  no   no   yes no    no   yes  no    -    -     -   yes
+training:add_walk_in        in   -   -    -   no  no  no   no   yes no    no   yes  no    -    -     -   yes
 training:let_in             in   -   -    -   no  no  no   no   yes no    no   yes  no    -    -     -   yes
 training:remove_guest       in   -   -    -   no  no  no   no   yes no    no   yes  no    -    -     -   yes
 training:plan_event         in   -   -    -   yes no  yes  yes  yes yes   no   yes  no    no   no    no  yes
@@ -121,7 +122,7 @@ def stage(cast):
     )
     of_event = ("event", "event_ics", "programme", "change_event", "publish_event", "invite_groups", "cancel_event")
     return {
-        **{f"training:{page}": event.pk for page in (*of_event, "guests", "let_in", "remove_guest")},
+        **{f"training:{page}": event.pk for page in (*of_event, "guests", "let_in", "add_walk_in", "remove_guest")},
         "training:ticket": ticket.token,
         "training:cancel_ticket": ticket.token,
         "training:feedback": link_to_answer(place).rstrip("/").rpartition("/")[2],

@@ -39,6 +39,7 @@ def _parts(course, typed, user):
     places, supplier = actions.places_by_school(course, typed["split"]), typed.get("supplier", course.provider)
     is_booked = typed["split"] == actions.BOOKED
     warnings = _may_still_change(course) if is_booked else [*_not_yet_marked(course), *_let_off(course)]
+    warnings += _of_no_school(course, is_booked)
     if 0 < course.net_pence < typed["net_pence"]:
         warnings.append(f"That’s more than the {course.expected_price} that schools were told to expect.")
     return {
@@ -54,6 +55,15 @@ def _parts(course, typed, user):
         "button": "Save the invoice",
         "same_invoice": actions.same_invoices(supplier, typed["invoice_reference"], user),
     }
+
+
+def _of_no_school(course, is_booked):
+    """At a public event, staff without an account book as anyone else does."""
+    places = course.places.held() if is_booked else course.places.held().attended()
+    if not (number := places.count() - places.of_schools().count()):
+        return []
+    of_none = f"{count(number, 'place counts', 'places count')} for no school, such as of people without an account"
+    return [f"{of_none}. If they work at one of your schools, change the shares after you save."]
 
 
 def _may_still_change(course):

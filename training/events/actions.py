@@ -74,18 +74,20 @@ def invite(event, groups, *, by):
 @transaction.atomic
 def change(event, items, *, seen, by):
     """Save what `event`, its course and its session carry, with the `items` of its programme. Whoever has a ticket is
-    told of another time, place or price, of anything new to choose, and if what they chose has moved or gone. Return
-    whether anyone was.
+    told of another time, place or price, of anything new to choose, and if what they chose has moved or gone. Others
+    are invited if it's now for them, or on another day. Return whether anyone was told.
 
-    Raises common.editing.Overtaken if it was changed after version `seen`, and ValidationError once it has begun or for
-    fewer places than people have.
+    Raises common.editing.Overtaken if it was changed after version `seen`, and ValidationError once it is over, for
+    another start once it has begun, and for fewer places than people have.
     """
     course, session = event.course, event.session
     is_published = Course.objects.locked(course).opened_at is not None
     editing.claim(course, seen=seen)
     before = type(session).objects.select_related("host_school").get(pk=session.pk)
-    if is_published and before.has_begun:
-        raise ValidationError("This event has begun, so it can no longer be changed.")
+    if is_published and before.is_over:
+        raise ValidationError("This event is over, so it can no longer be changed.")
+    if is_published and before.has_begun and before.starts_at != session.starts_at:
+        raise ValidationError("This event has begun, so it can’t be moved. Cancel it, and plan another.")
     taken = session.places.count()
     if course.maximum < taken:
         raise ValidationError({"maximum": f"{taken} people already have a place. Enter {taken} or more."})
@@ -98,7 +100,7 @@ def change(event, items, *, seen, by):
         changed["price"] = Change("Price", stored.price or "Free", event.price or "Free")
     if event.is_public and not stored.is_public:
         _record(f"made “{course}” public", course, by=by)
-    if dates.in_london(before.starts_at).date() != event.day:
+    if has_new_day := dates.in_london(before.starts_at).date() != event.day:
         session.places.update(attendance="", marked_at=None, marked_by=None)
     # Whoever has other training at the new time keeps the place, but not their name on it: see `tickets`.
     elsewhere = Place.objects.during(session).exclude(session=session).filter(person__isnull=False)
@@ -120,20 +122,40 @@ def change(event, items, *, seen, by):
         _count_for_schools(event)
     told = ticket_emails.changed(event, changed, lost, chose_moved, new_options)
     tickets.fill(event)
-    return bool(told)
+    is_anyone_invited = (
+        is_published and not session.has_begun and emails.changed(event, stored, has_new_day=has_new_day, by=by)
+    )
+    return bool(told or is_anyone_invited)
+
+
+def why_not_changed(event):
+    """Why nothing of `event` can be changed; empty if something can, such as a wrong link while it's under way."""
+    return "" if event.is_under_way else event.why_closed
+
+
+def why_not_cancelled(event):
+    """Why `event` can't be cancelled; empty if it can. It can until its end, while nobody has come."""
+    if event.course.cancelled_at or not (event.is_published and event.session.has_begun):
+        return event.why_closed
+    if event.session.places.attended().exists():
+        return "People have come to this event, so it can no longer be cancelled."
+    return event.why_closed if event.session.is_over else ""
 
 
 @transaction.atomic
 def cancel(event, *, reason, by):
-    """Cancel `event`, and tell everyone who has a ticket why. Raises ValidationError once it has begun."""
-    course = Course.objects.locked(event.course)
-    if course.opened_at and event.session.has_begun:
-        raise ValidationError("This event has begun, so it can no longer be cancelled.")
+    """Cancel `event`, and tell everyone who has a ticket why. Raises ValidationError if `why_not_cancelled` says
+    so."""
+    course = event.course = Course.objects.locked(event.course)
+    if refusal := why_not_cancelled(event):
+        raise ValidationError(refusal)
     course.cancelled_at, course.cancel_reason, course.version = timezone.now(), reason, course.version + 1
     course.save()
     outbox.withdraw(about=course)
     _record(f"cancelled “{course}”: {reason}", course, by=by)
     ticket_emails.cancelled(event, event.tickets.confirmed().for_page(), why=reason)
+    if event.is_published and not event.session.has_begun:
+        emails.cancelled(event, reason=reason, by=by)
     cancelled_since_shared(course, by=by)
     event.tickets.update(needs="")
     course.places.update(attendance="", marked_at=None, marked_by=None)  # check-in opens before it begins

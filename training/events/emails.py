@@ -1,22 +1,43 @@
-"""Whom an event is for is told once, when it is published."""
+"""Whom an event is for is told when it is published, and again only if it moves to another day or is cancelled."""
 
 from outbox import actions as outbox
+from outbox.models import Email
+
+INVITATION = "training/events/emails/published"
 
 
 def published(event, groups=None, *, by):
     """The people of `groups`, by default all that are invited, whose jobs invite them. Not those whom an earlier group
     invited, nor those who have booked."""
-    to = event.invited(groups).exclude(tickets__event=event)
+    to = _without_ticket(event, groups)
     if groups:
         earlier = [group for group in event.course.groups if group not in groups]
         to = to.exclude(pk__in=event.invited(earlier).order_by().values("pk"))
-    outbox.send(
-        "training/events/emails/published",
-        to=to,
-        about=event.course,
-        by=by,
-        day=event.day,
-        expires_at=event.session.starts_at,
-        event=event,
-        programme=event.programme(),
-    )
+    _invite(event, to, by=by)
+
+
+def changed(event, before, *, has_new_day, by):
+    """Invite those whom `event` wasn't for `before`. If it `has_new_day`, also the others who haven't booked. Returns
+    whether anyone is."""
+    to = _without_ticket(event)
+    if has_new_day:
+        Email.objects.about(event.course).filter(template=INVITATION).withdraw()
+        return _invite(event, to, has_new_day=True, by=by)
+    if before.jobs == event.jobs:
+        return False
+    return _invite(event, to.exclude(pk__in=before.invited().order_by().values("pk")), by=by)
+
+
+def cancelled(event, *, reason, by):
+    """Those who were invited and haven't booked, in their summary."""
+    outbox.tell(f"This event is cancelled: {reason}", to=_without_ticket(event), about=event, by=by)
+
+
+def _without_ticket(event, groups=None):
+    return event.invited(groups).exclude(tickets__event=event)
+
+
+def _invite(event, to, *, by, **context):
+    said = {"event": event, "programme": event.programme(), **context}
+    when = {"day": event.day, "expires_at": event.session.starts_at}
+    return outbox.send(INVITATION, to=to, about=event.course, by=by, **when, **said)

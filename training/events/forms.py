@@ -186,8 +186,9 @@ class EventForm(HoursMixin, forms.ModelForm):
         event, session = self.event, self.event.session
         day, start, end = (cleaned.get(name) for name in ("date", "start", "end"))
         if day and start and end:
+            under_way_since = session.starts_at if event.pk and event.is_published and event.is_under_way else None
             session.starts_at, session.ends_at = (datetime.combine(day, time, dates.LONDON) for time in (start, end))
-            if session.starts_at <= timezone.now():
+            if session.starts_at <= timezone.now() and session.starts_at != under_way_since:
                 self.add_error("date", "The event must start in the future")
             elif end <= start:
                 self.add_error("end", "The event must end after it starts")

@@ -33,6 +33,7 @@ from training.tickets import actions as tickets
 from training.tickets.forms import GuestForm, TicketForm
 
 CONFIRM = "We’ve sent you an email. Your booking counts once you’ve confirmed it there."
+INVITED_AGAIN = "People it’s for get an invitation if they haven’t had one, or if the date changes."
 
 
 def _open_to(user, pk):
@@ -200,6 +201,8 @@ def change_event(request, event):
     )
     if event.taken:
         told += " People it’s no longer for are taken off the waiting list, and told."
+    if event.is_published and not event.session.has_begun:
+        told = f"{told if event.taken else ''} {INVITED_AGAIN}".strip()
     return form_page(
         request,
         ChangeEventForm(request.POST or None, event=event),
@@ -208,15 +211,20 @@ def change_event(request, event):
         check=_check_change,
         button="Save",
         lead=told,
-        refusal=event.why_closed,
-        done=lambda told: "Saved. We’re telling everyone whose ticket it affects." if told else "Saved.",
+        refusal=actions.why_not_changed(event),
+        done=lambda told: "Saved. We’re telling everyone it affects." if told else "Saved.",
         back=event,
     )
 
 
 def _check_change(form):
-    """A second page if schools are closed on a new day, or people lose what they chose in the programme."""
-    page = _closed_schools(form)
+    """A second page if schools are closed on a new day, a new start leaves the programme behind, or people lose what
+    they chose in it."""
+    page, start = _closed_schools(form), form.cleaned_data["start"]
+    early = [item for item in form.cleaned_data["programme"] if item.at < start]
+    if early and start > form.initial["start"]:
+        warning = f"“{early[0].title}” is at {dates.clock(early[0].at)}, before the new start. Check the programme."
+        page = {"title": "Check the changes", "warnings": [warning, *(page["warnings"] if page else [])]}
     dropped = [item for item in actions.left_out_of(form.cleaned_data["programme"], form.event) if item.taken]
     if not dropped:
         return page
@@ -279,7 +287,7 @@ def invite_groups(request, event):
 @requires(Permission.COURSE_RUN, on=Event)
 def cancel_event(request, event):
     """Cancel an event, with the reason that everyone reads."""
-    tickets = event.tickets.confirmed().count()
+    tickets, is_to_come = event.tickets.confirmed().count(), event.is_published and not event.session.has_begun
     return form_page(
         request,
         CancelForm(request.POST or None),
@@ -287,13 +295,16 @@ def cancel_event(request, event):
         title=f"Cancel {event}?",
         warnings=warnings_of_cancelling(event.course),
         happens=[
-            f"{count(tickets, 'person gets', 'people get')} an email with your reason" if tickets else "Nobody is told",
+            f"{count(tickets, 'person gets', 'people get')} an email with your reason"
+            if tickets
+            else "Nobody has booked",
+            *(["Others who were invited see it in their daily summary"] if is_to_come else []),
             *(["Its page is public, and will show your reason"] if event.is_public and event.is_published else []),
             "A cancelled event can’t be reinstated",
         ],
         button="Cancel the event",
         stops=True,
-        refusal=event.why_closed,
+        refusal=actions.why_not_cancelled(event),
         done="The event is cancelled.",
         back=event,
     )

@@ -101,11 +101,14 @@ def pays_again(place):
     outbox.tell(line, to=members.budget_holders([place.school]), about=place.course, must_act=True)
 
 
-def changed_since_shared(course, what, *, split=BOOKED, by):
-    """Whoever can change the shared invoice of `course`, in their summary, if it has that `split`."""
+def changed_since_shared(course, what, *, split=BOOKED, once=False, by):
+    """Whoever can change the shared invoice of `course`, in their summary, if it has that `split`. With `once`, a
+    summary has the line only once."""
     invoice = invoice_of(course)
     if invoice and invoice.split == split:
         line = f"{what} after the cost was shared. Check that the shares are still right"
+        if once:
+            outbox.take_back(line, about=invoice)
         outbox.tell(line, to=managers_of(invoice), about=invoice, url=invoice.shares_url, must_act=True, by=by)
 
 

@@ -129,6 +129,15 @@ class PlaceQuerySet(ScopedQuerySet):
         """Those that their schools still pay for."""
         return self.filter(still_pays=True)
 
+    def walked_in(self):
+        """Those of people who came to an event without booking, by name."""
+        return (
+            self.filter(session__event__isnull=False)
+            .exclude(typed_name="")
+            .select_related("school")
+            .order_by("typed_name", "pk")
+        )
+
     def without_session(self):
         return self.filter(session__isnull=True)
 

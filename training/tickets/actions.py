@@ -10,13 +10,16 @@ from django.db import transaction
 from django.utils import timezone
 
 from accounts.models import User
+from clusters import history
 from clusters.permissions.table import Permission
 from common import constraints
+from training.costs.actions import ATTENDED, BOOKED
 from training.models import Choice, Course, Place, Ticket
 from training.tickets import emails
 
 OWN_TICKET = "You can’t check yourself in. Ask someone else who organises the event."
 NOT_UNDER_WAY = "You can pass on a place once the event has begun, and until it ends."
+IS_FULL = "Every place is taken. If they came instead of a colleague, check that colleague in."
 
 
 @transaction.atomic
@@ -90,7 +93,7 @@ def change(ticket, items, *, needs):
 
 @transaction.atomic
 def cancel(ticket, *, is_removed=False):
-    """Give up a place, or a turn on the waiting list; it `is_removed` if an organiser does so. Whoever waits first gets
+    """Give up a place, or a turn on the waiting list; it `is_removed` if someone else does so. Whoever waits first gets
     what becomes free."""
     ticket = _locked(ticket)
     event = ticket.event
@@ -100,7 +103,16 @@ def cancel(ticket, *, is_removed=False):
     ticket.delete()
     if ticket.place:
         ticket.place.delete()
+        _count_changed(ticket.place, event)
     fill(event)
+
+
+@transaction.atomic
+def remove(ticket, *, by):
+    """`cancel` someone else's ticket. The group's history says who did that, but not whose it was."""
+    cancel(ticket, is_removed=True)
+    course = ticket.event.course
+    history.record(f"removed someone’s booking for “{course}”", by=by, group=course.group, about=course)
 
 
 @transaction.atomic
@@ -123,6 +135,52 @@ def check_in(ticket, *, has_come, by):
     marked = (Place.Attendance.ATTENDED, timezone.now(), by) if has_come else ("", None, None)
     said = dict(zip(("attendance", "marked_at", "marked_by"), marked, strict=True))
     Place.objects.filter(pk=ticket.place_id).update(**said)
+    emails.places_changed(ticket.event.course, split=ATTENDED)
+
+
+@transaction.atomic
+def add_walk_in(event, *, name, school, by):
+    """From the day on, record that someone of `school` came without booking. Raises ValidationError before the day,
+    once the event is cancelled, and if it's full."""
+    course = event.course = Course.objects.locked(event.course)
+    if refusal := why_no_walk_in(event):
+        raise ValidationError(refusal)
+    if same := event.session.places.filter(typed_name=name, school=school).first():
+        return same  # a second press
+    if event.session.places.count() >= course.maximum:
+        raise ValidationError(IS_FULL)
+    now = timezone.now()
+    came = {"attendance": Place.Attendance.ATTENDED, "marked_at": now, "marked_by": by}
+    place = Place.objects.create(
+        course=course, session=event.session, school=school, typed_name=name, asked_by=by, reserved_at=now, **came
+    )
+    _count_changed(place, event)
+    return place
+
+
+def why_no_walk_in(event):
+    """Why nobody can be added to `event` at the door; empty if they can."""
+    if event.course.cancelled_at:
+        return event.why_closed
+    return "" if event.is_published and event.is_today_or_over else "You can add people from the day of the event."
+
+
+@transaction.atomic
+def remove_walk_in(event, place):
+    """Take back what `add_walk_in` recorded."""
+    Course.objects.locked(event.course)
+    if event.session.places.walked_in().filter(pk=place.pk).delete()[0]:
+        _count_changed(place, event)
+        if not event.why_closed:
+            fill(event)
+
+
+def _count_changed(place, event):
+    """`place` has come or gone, so a cost that is shared already may be split wrongly."""
+    if place.school_id:
+        emails.places_changed(event.course, split=BOOKED)
+        if place.attendance:
+            emails.places_changed(event.course, split=ATTENDED)
 
 
 @transaction.atomic
@@ -165,6 +223,7 @@ def fill(event, *, but=None):
     for ticket in moved_up:
         ticket.place = _place_for(ticket, event)
         ticket.save()
+        _count_changed(ticket.place, event)
     waiting = Choice.objects.filter(item__event=event, is_waiting=True, ticket__place__isnull=False)
     waiting = list(waiting.select_related("ticket__user").order_by("pk"))
     items = {item.pk: item for item in event.items.with_taken()} if waiting else {}

@@ -3,6 +3,7 @@
 from common import calendars
 from outbox import actions as outbox
 from training.events.calendars import entry_of
+from training.places.emails import changed_since_shared
 
 
 def please_confirm(ticket):
@@ -49,6 +50,11 @@ def cancelled(event, tickets, *, why, is_for_them=True, is_removed=False):
 def turned_away(event, tickets):
     """They waited, and the event is no longer for them."""
     _send("turned_away", event, tickets)
+
+
+def places_changed(course, *, split):
+    """Whoever can change the shared invoice of an event, in their summary, if it has that `split`."""
+    changed_since_shared(course, "The list of people changed", split=split, once=True, by=None)
 
 
 def _send(template, event, tickets, *, lost=None, in_calendar=False, removes="", **context):

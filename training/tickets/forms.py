@@ -32,7 +32,7 @@ class TicketForm(forms.Form):
                 self.options |= {str(item.pk): item for item in items}
                 self.fields[name] = forms.ChoiceField(
                     label=f"Choose one at {dates.clock(at)}",
-                    choices=[(str(item.pk), Choice(item.title, _about(item, chosen))) for item in items],
+                    choices=[(str(item.pk), Choice(item.title, _about(item, chosen, items))) for item in items],
                     initial=next((str(item.pk) for item in items if item.pk in chosen), None),
                     widget=forms.RadioSelect,
                     error_messages={"required": f"Choose what you want to do at {dates.clock(at)}"},
@@ -77,14 +77,15 @@ class GuestForm(TicketForm):
         return User.objects.normalize_email(self.cleaned_data["email"])
 
 
-def _about(item, chosen):
+def _about(item, chosen, at_same_time):
     """ "Kasia Nowak, room 4. 14 places left". `chosen` is {id of an item: whether they wait for it}."""
+    held = next((each for each in at_same_time if chosen.get(each.pk) is False), None)
     if item.capacity is None:
         left = ""
     elif item.is_full and item.pk in chosen:
         left = "You’re on its waiting list" if chosen[item.pk] else "Yours"
     elif item.is_full:
-        left = "Full: you join its waiting list"
+        left = f"Full: you {f'give up “{held}” and ' if held else ''}join its waiting list"
     else:
         left = f"{count(item.capacity - item.taken, 'place')} left"
     return ". ".join(filter(None, [capfirst(item.detail), left]))
@@ -105,3 +106,21 @@ class LetInForm(forms.Form):
     def __init__(self, *args, event, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["instead_of"].queryset = event.tickets.not_checked_in()
+
+
+class WalkInForm(forms.Form):
+    """Who came to an event without booking, from one of its `schools` or from none."""
+
+    name = forms.CharField(label="Their name", max_length=120, validators=[refuse_links, refuse_invisible])
+    school = forms.ModelChoiceField(
+        None,
+        label="Which school are they from?",
+        required=False,
+        empty_label="None of these",
+        help_text="If the cost is shared, their place counts for that school",
+    )
+    marks_optional = False
+
+    def __init__(self, *args, schools, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.fields["school"].queryset = schools

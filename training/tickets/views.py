@@ -12,7 +12,7 @@ from common.guards import public
 from common.pages import HAS_CHANGED, answered_before, checksum, form_page, press
 from training.models import Event, Ticket
 from training.tickets import actions
-from training.tickets.forms import LetInForm, TicketForm
+from training.tickets.forms import LetInForm, TicketForm, WalkInForm
 from training.tickets.models import Choice
 
 HAS_FILLED_UP = (
@@ -114,7 +114,11 @@ def _numbered(number, tickets):
 @requires(Permission.COURSE_RUN, on=Event)
 def guests(request, event):
     """Who comes and what they need; on the day, a press checks each of them in."""
-    everyone = event.tickets.by_name()
+    everyone, may_add = event.tickets.by_name(), not actions.why_no_walk_in(event)
+    walked_in = event.session.places.walked_in() if may_add else []
+    if place := _numbered(request.POST.get("remove"), walked_in):
+        press(request, lambda: actions.remove_walk_in(event, place))
+        return redirect(request.get_full_path())
     pressed = request.POST.get("come") or request.POST.get("undo")
     ticket = _numbered(pressed, everyone)
     if pressed and not ticket:
@@ -126,7 +130,7 @@ def guests(request, event):
     typed = request.GET.get("q", "").strip()
     prefetch_related_objects(everyone, Prefetch("choices", Choice.objects.for_listing()))
     # Tickets are deleted some weeks after the event, but their places stay.
-    places = [each.place for each in everyone] or event.session.places.all()
+    places = [*(each.place for each in everyone), *walked_in] if everyone else event.session.places.all()
     context = {
         "event": event,
         "typed": typed,
@@ -134,6 +138,8 @@ def guests(request, event):
         "number": len(places),
         "here": sum(place.attendance == "attended" for place in places),
         "waiting": event.tickets.waiting(),
+        "walked_in": walked_in,
+        "may_add": may_add,
     }
     return render(request, "training/tickets/guests.html", context)
 
@@ -146,13 +152,15 @@ def remove_guest(request, event):
     if ticket is None:
         return answered_before(request) or redirect(back)
     if ticket.place:
-        happens = ["They’ll get an email saying their place is cancelled", "Someone else can have it"]
+        happens = ["They’ll get an email saying their place is cancelled"]
+        first = event.tickets.waiting().first()
+        happens.append(f"{first} gets it at once. You can’t undo this" if first else "Someone else can have it")
     else:
         happens = ["They’ll get an email saying they’re no longer on the waiting list"]
     return form_page(
         request,
         None,
-        lambda _: actions.cancel(ticket, is_removed=True),
+        lambda _: actions.remove(ticket, by=request.user),
         title=f"Remove {ticket}?",
         happens=happens,
         button="Remove",
@@ -183,4 +191,23 @@ def let_in(request, event):
         refusal=refusal if event.is_under_way else actions.NOT_UNDER_WAY,
         done=f"{ticket} is checked in.",
         back=back,
+    )
+
+
+@requires(Permission.COURSE_RUN, on=Event)
+def add_walk_in(request, event):
+    """Record someone who came without booking."""
+
+    def add(form):
+        actions.add_walk_in(event, **form.cleaned_data, by=request.user)
+
+    return form_page(
+        request,
+        WalkInForm(request.POST or None, schools=event.course.schools()),
+        add,
+        title="Someone came without booking",
+        button="Check them in",
+        refusal=actions.why_no_walk_in(event),
+        done="They’re checked in.",
+        back=reverse("training:guests", args=[event.pk]),
     )

@@ -175,12 +175,13 @@ def test_a_cancelled_event_is_told_and_closed(cast, event, told):
 
     events.cancel(event, reason="Snow", by=cast.organiser)
 
-    assert told() == {cast.member.email: ["Cancelled: Every child talks, Thursday 11 March"]}
+    without_ticket = {each.email: ["This event is cancelled: Snow"] for each in (cast.sbm, cast.governor)}
+    assert told() == {cast.member.email: ["Cancelled: Every child talks, Thursday 11 March"], **without_ticket}
     with pytest.raises(ValidationError, match="cancelled"):
         tickets.book(event, [], by=cast.sbm)
 
 
-def test_once_an_event_has_begun_it_stays_as_it_is_and_so_do_its_tickets(cast, event, now):
+def test_once_an_event_has_begun_its_tickets_stay_as_they_are(cast, event, now):
     ticket = tickets.book(event, [], by=cast.member)
     asked = tickets.ask(event, [], name="Pat", email="pat@parents.example")
     now.move_to(event.session.starts_at)
@@ -190,11 +191,18 @@ def test_once_an_event_has_begun_it_stays_as_it_is_and_so_do_its_tickets(cast, e
         lambda: tickets.confirm(asked),
         lambda: tickets.change(ticket, [], needs="A ramp"),
         lambda: tickets.cancel(ticket),
-        lambda: events.change(event, [], seen=event.course.version, by=cast.organiser),
-        lambda: events.cancel(event, reason="Snow", by=cast.organiser),
     ):
         with pytest.raises(ValidationError, match="has begun"):
             attempt()
+
+
+def test_once_an_event_is_over_it_stays_as_it_is(cast, event, now):
+    now.move_to(event.session.ends_at)
+
+    with pytest.raises(ValidationError, match="is over"):
+        events.change(event, [], seen=event.course.version, by=cast.organiser)
+    with pytest.raises(ValidationError, match="is over"):
+        events.cancel(event, reason="Snow", by=cast.organiser)
 
 
 def test_someone_with_other_training_that_day_may_come_too(cast, event, plan):

@@ -240,7 +240,7 @@ def test_people_are_told_of_a_new_price_and_of_a_part_that_moves(cast, event, ch
 
     saved = press(client, client.get(reverse("training:change_event", args=[event.pk])), **typed)
 
-    assert "We’re telling everyone whose ticket it affects." in text(saved)
+    assert "We’re telling everyone it affects." in text(saved)
     assert said in emails_to(cast.member)[-1].text
 
 

@@ -1,0 +1,155 @@
+"""Everyday mistakes about an event, and how its organiser puts them right."""
+
+from datetime import UTC, datetime, timedelta
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.core.management import call_command
+
+from clusters.permissions.table import Job
+from outbox.models import Email
+from tests.pages import pages_in, press, text, words
+from tests.together import at_once
+from training.costs.actions import ATTENDED, BOOKED, places_by_school, share_cost
+from training.models import Event
+from training.tickets import actions
+
+page = pages_in("training")
+UNDER_WAY = datetime(2027, 3, 11, 9, 5, tzinfo=UTC)
+
+
+@pytest.fixture
+def on_the_day(cast, now, sign_in):
+    """Go to five minutes after the start; the organiser's browser."""
+
+    def begun():
+        now.move_to(UNDER_WAY)
+        return sign_in(cast.organiser)
+
+    return begun
+
+
+def change(client, event, **typed):
+    return press(client, client.get(page("change_event", event)), **typed)
+
+
+def test_those_it_is_now_for_are_invited(cast, plan, sign_in, told):
+    event = plan(jobs=[Job.SBM])
+    told()
+
+    change(sign_in(cast.organiser), event, jobs=[Job.SBM, Job.HEAD])
+
+    assert list(told()) == [cast.member.email]
+
+
+def test_a_new_date_reaches_those_who_have_not_booked(cast, event, sign_in):
+    change(sign_in(cast.organiser), event, date_day="18")
+
+    first, second = Email.objects.filter(recipient=cast.member).order_by("pk")
+    assert first.state == Email.State.WITHDRAWN
+    assert second.subject.startswith("New date")
+    assert "18 March" in second.subject
+
+
+def test_so_does_a_cancellation(cast, event, sign_in, news_to):
+    client = sign_in(cast.organiser)
+
+    press(client, client.get(page("cancel_event", event)), reason="No speaker")
+
+    assert "This event is cancelled: No speaker" in news_to(cast.member)[-1]
+
+
+def test_a_later_start_warns_of_the_programme(cast, event, sign_in):
+    assert "before the new start" in text(change(sign_in(cast.organiser), event, start="1pm"))
+
+
+def test_a_wrong_link_is_corrected_while_it_is_under_way(cast, event, choices, on_the_day, emails_to):
+    actions.book(event, choices[1:], by=cast.member)
+    client = on_the_day()
+
+    change(client, event, join_link="https://meet.example/right")
+
+    assert "meet.example/right" in emails_to(cast.member)[-1].body.replace("\\", "")
+    assert "can’t be moved" in text(change(client, event, date_day="18"))
+
+
+@pytest.mark.parametrize("has_come", [False, True])
+def test_it_is_cancelled_after_its_start_while_nobody_has_come(cast, event, choices, on_the_day, has_come):
+    ticket = actions.book(event, choices[1:], by=cast.member)
+    client = on_the_day()
+    actions.check_in(ticket, has_come=has_come, by=cast.organiser)
+
+    client.post(page("cancel_event", event), {"reason": "Snow"})
+
+    assert Event.objects.published().exists() == has_come
+
+
+def test_someone_who_came_without_booking_counts_for_their_school(cast, event, on_the_day):
+    client = on_the_day()
+    form = client.get(page("add_walk_in", event))
+
+    for _ in range(2):
+        guests = press(client, form, name="Tia Shah", school=cast.moss_bank.pk)
+
+    assert "1 of 1 is here" in words(guests)
+    assert places_by_school(event.course, ATTENDED) == {cast.moss_bank: 1}
+    client.post(page("guests", event), {"remove": event.session.places.get().pk})
+    assert not event.session.places.exists()
+
+
+def test_their_name_is_forgotten_with_those_of_the_others(cast, event, now):
+    now.move_to(UNDER_WAY)
+    actions.add_walk_in(event, name="Tia Shah", school=cast.moss_bank, by=cast.organiser)
+    now.shift(timedelta(days=30))
+
+    call_command("retention", "--apply")
+
+    assert event.session.places.attended().get().typed_name == ""
+
+
+def test_nobody_walks_in_before_the_day(cast, event):
+    with pytest.raises(ValidationError, match="from the day of the event"):
+        actions.add_walk_in(event, name="Tia Shah", school=None, by=cast.organiser)
+
+
+@pytest.mark.django_db(transaction=True)
+def test_of_three_who_walk_in_at_once_two_get_the_places(cast, event, now):
+    now.move_to(UNDER_WAY)
+
+    at_once(
+        *(lambda name=name: actions.add_walk_in(event, name=name, school=None, by=cast.organiser) for name in "ABC")
+    )
+
+    assert event.session.places.count() == 2
+
+
+def test_whoever_shared_the_cost_hears_once_that_the_people_changed(cast, event, choices, news_to):
+    ticket = actions.book(event, choices[1:], by=cast.member)
+    cost = {"net_pence": 900_00, "vat_pence": 0, "invoiced_on": event.course.opened_at.date()}
+    share_cost(event.course, split=BOOKED, payer=cast.brook_lane, **cost, by=cast.organiser)
+
+    actions.cancel(ticket)
+    actions.book(event, choices[1:], by=cast.sbm)
+
+    assert sum("after the cost was shared" in line for line in news_to(cast.organiser)) == 1
+
+
+def test_the_cost_says_how_many_count_for_no_school(cast, event, choices, sign_in):
+    actions.book(event, choices[1:], by=cast.member)
+    actions.confirm(actions.ask(event, choices[1:], name="Tia Shah", email="tia@mossbank.example"))
+    client, typed = sign_in(cast.organiser), {"net_pence": "900", "supplier": "Hall", "payer": cast.brook_lane.pk}
+
+    assert "1 place counts for no school" in text(press(client, client.get(page("share_cost", event)), **typed))
+
+
+def test_a_full_workshop_says_what_one_gives_up(cast, event, choices, sign_in):
+    actions.book(event, choices[:1], by=cast.sbm)
+    ticket = actions.book(event, choices[1:], by=cast.member)
+
+    assert f"Full: you give up “{choices[1]}” and join" in text(sign_in(cast.member).get(ticket.get_absolute_url()))
+
+
+def test_someone_who_is_removed_learns_that_the_organisers_did_it(cast, event, choices, emails_to):
+    actions.remove(actions.book(event, choices[1:], by=cast.member), by=cast.organiser)
+
+    assert "The organisers have cancelled your place" in emails_to(cast.member)[-1].body
