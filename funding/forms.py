@@ -14,6 +14,7 @@ from common.wording import listed
 from funding import formula
 from funding.models import Budget
 
+TO_CORRECT = "To correct its amount, change it on the cluster’s funding page. For more money, choose another name"
 FORMULA = ("per_school", "per_pupil", "per_disadvantaged")
 
 
@@ -53,6 +54,11 @@ class BudgetForm(SharedForm, forms.ModelForm):
     def __init__(self, *args, instance, **kwargs):
         super().__init__(*args, instance=instance, **kwargs)
         self.initial["reserve_pence"] = instance.reserve_pence or None
+        if instance.how_worked_out:
+            hint = (
+                f"It was worked out from: {instance.how_worked_out}. To work it out again, enter all the figures below"
+            )
+            self.fields["amount_pence"].help_text = hint
         self.schools = list(members.member_schools(instance.group))
         holders = [*(each.pk for each in self.schools), instance.holder_id]
         self.fields["holder"].queryset = School.objects.filter(pk__in=holders)
@@ -136,5 +142,5 @@ class GiveForm(forms.Form):
         elif empty := [str(budget.group) for budget in self.budgets if not budget.amount_pence]:
             self.add_error("groups", f"Untick {listed(empty)}: at these rates there is nothing to give")
         elif taken := [str(group) for group in cleaned["groups"].filter(funds__name=cleaned["name"])]:
-            self.add_error("name", f"There’s already a fund with this name. Choose another, or untick {listed(taken)}")
+            self.add_error("name", f"There’s already a fund with this name in {listed(taken)}. {TO_CORRECT}")
         return cleaned

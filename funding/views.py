@@ -104,11 +104,17 @@ def _without_organiser(groups):
     return [f"{group} has no chair or organiser, so nobody can plan a panel yet." for group in alone]
 
 
+def _given_before(form):
+    """A warning for each budget that a group has for the same days: it may have been given with a wrong rate."""
+    same = Budget.objects.with_same_days(*map(form.cleaned_data.get, ("groups", "first_day", "last_day")))
+    return [f"{each.group} already has {each.amount} for these days, in “{each}”. This comes on top." for each in same]
+
+
 def _budget_page(request, form, act, **page):
     """A second page says what the formula comes to."""
 
     def check(form):
-        budget = form.instance
+        budget, before = form.instance, form.initial.get("amount_pence")
         happens = ["The amount goes into a fund of the group, from which schools are paid"]
         if budget.pk:
             happens = ["If the amount changes, the difference goes into or out of the group’s fund"]
@@ -120,6 +126,7 @@ def _budget_page(request, form, act, **page):
             "warnings": _missing_figures(form) if budget.how_worked_out else [],
             "rows": [
                 *([("Worked out from", budget.how_worked_out)] if budget.how_worked_out else []),
+                *([("It was", pounds(before))] if before and before != budget.amount_pence else []),
                 ("Kept as a reserve", pounds(budget.reserve_pence)),
                 ("From", f"{dates.short_day(budget.first_day)} to {dates.short_day(budget.last_day)}"),
                 ("Who holds the money", budget.held_by),
@@ -152,7 +159,11 @@ def give(request, authority):
             "title": f"{short_pounds(sum(each.amount_pence for each in form.budgets))} for "
             f"{count(len(form.budgets), 'cluster')}",
             "lead": f"From {dates.day(form.cleaned_data['first_day'])} to {dates.day(form.cleaned_data['last_day'])}.",
-            "warnings": [*_missing_figures(form), *_without_organiser(form.cleaned_data["groups"])],
+            "warnings": [
+                *_missing_figures(form),
+                *_without_organiser(form.cleaned_data["groups"]),
+                *_given_before(form),
+            ],
             "rows": [(each.group, f"{each.amount}\n{each.how_worked_out}") for each in form.budgets],
             "happens": [
                 "The clusters’ chairs and organisers will see this in their daily summary",

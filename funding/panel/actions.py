@@ -121,13 +121,14 @@ def declare(request, *, person, interest, by):
 
 
 def _keep_vote(request, person, said, *, by):
-    """Someone who voted themselves is told if `by` changes that."""
+    """`person` is told if `by` changes a vote that they gave themselves, or says that they have an interest."""
     own = request.votes.filter(person=person, recorded_by=person).first() if by != person else None
     if own and all(getattr(own, name) == value for name, value in said.items()):
         return
     Vote.objects.update_or_create(request=request, person=person, defaults=said | {"recorded_by": by})
-    if own:
-        line = f"{by} changed your vote. If that’s wrong, please tell them"
+    if own or (by != person and said["interest"]):
+        did = "recorded that you have an interest, so you don’t vote" if said["interest"] else "changed your vote"
+        line = f"{by} {did}. If that’s wrong, please tell them"
         outbox.tell(line, to=[person], about=request, title=request.title_for_news, must_act=True)
 
 

@@ -32,6 +32,7 @@ from funding.results.actions import why_no_disagreement
 SENT = FundingRequest.objects.sent().for_guard()
 
 DECIDED = "This has already been decided."
+NO_PANEL_LEFT = "No other panel is planned. The school can’t send it again until you plan one"
 IF_MISTAKEN = "If that was a mistake, ask the school to disagree within 10 school days."
 
 
@@ -121,9 +122,11 @@ def decide(request, asks):
             ]
             page = {"title": "Check before you say no", "rows": [("Paid or being paid", pounds(paid))]}
             return page | (names or {}) | {"happens": happens}
-        if not pence:
+        if said["outcome"] == BACK and asks.round and not asks.budget.rounds.open().exists():
+            return {"title": "Check before you send it back"} | (names or {}) | {"happens": [NO_PANEL_LEFT]}
+        if said["outcome"] not in (asks.Outcome.ALL, asks.Outcome.PART):
             return names
-        actions.check_award(asks, seats_of(asks), outcome=said["outcome"], pence=pence, seen=said["seen"])
+        pence = actions.check_award(asks, seats_of(asks), outcome=said["outcome"], pence=pence, seen=said["seen"])
         rows = [("They asked for", pounds(asks.asked_pence)), ("You award", pounds(pence))]
         return {"title": "Check the amount", "rows": rows} | (names or {})
 
@@ -176,6 +179,15 @@ def declare(request, asks):
     seats = [seat for seat in seats_of(asks) if not seat.interest]
     if not request.user.has_perm(Permission.FUNDING_RUN, asks):
         seats = [seat for seat in seats if seat.member.person_id == request.user.pk]
+
+    def check(form):
+        """Choosing from a list can go wrong, and this can't be undone."""
+        person, interest = form.cleaned_data["person"], form.cleaned_data["interest"]
+        names = question_about(asks.budget.group, interest)
+        if len(seats) == 1:
+            return names
+        return {"title": f"{person} has an interest?", "rows": [("Why", interest)]} | (names or {})
+
     return form_page(
         request,
         InterestForm(request.POST or None, people=[seat.member.person for seat in seats]),
@@ -186,7 +198,7 @@ def declare(request, asks):
         refusal=""
         if seats and not asks.decided_at
         else "Only the people deciding it can declare an interest, and only before it’s decided.",
-        check=lambda form: question_about(asks.budget.group, form.cleaned_data["interest"]),
+        check=check,
         button="Save",
         back=asks,
     )

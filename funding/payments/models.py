@@ -25,6 +25,10 @@ class InstalmentQuerySet(models.QuerySet):
         """The sum of those that are paid or being paid."""
         return self.aggregate(paid=Sum("pence", filter=~unpaid(), default=0))["paid"]
 
+    def of_undecided(self):
+        """Those of requests that are being decided again."""
+        return self.filter(request__decided_at=None)
+
     def of_budget(self, budget):
         return self.filter(request__budget=budget)
 

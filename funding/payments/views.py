@@ -16,6 +16,8 @@ from funding.payments.forms import MoveForm
 from ledger.models import Recharge
 from outbox.models import label_of
 
+DECIDED_AGAIN = "{} for {} is for a request that is being decided again. If it may get less, decide it first."
+
 
 @requires(Permission.FUNDING_SET, on=Budget)
 def pay(request, budget):
@@ -35,7 +37,12 @@ def pay(request, budget):
         act,
         title=f"Pay {pounds(sum(each.pence for each in due))} to the schools?" if due else "Pay the schools",
         lead="" if holder_gone else f"{budget.held_by} holds the money.",
-        warnings=[*holder_gone, *_schools_gone(budget, due), *_paid_before(request.user, budget, due)],
+        warnings=[
+            *holder_gone,
+            *_schools_gone(budget, due),
+            *_paid_before(request.user, budget, due),
+            *(DECIDED_AGAIN.format(pounds(each.pence), each.school) for each in due.of_undecided()),
+        ],
         rows=[(each.school, pounds(each.pence)) for each in due],
         happens=[
             *(["What was due in different financial years is paid separately"] if has_several_years else []),

@@ -61,7 +61,8 @@ def save(request, *, lines, partners=(), sends=False, is_urgent=False, seen=None
         _check(request, lines)
         _choose_round(request, is_urgent=is_urgent)
     constraints.save(request)
-    named = set(partners) - (set() if is_new else set(request.partners.all()))
+    named_before = set() if is_new else set(request.partners.all())
+    named = set(partners) - named_before
     request.partners.set(partners)
     request.lines.all().delete()
     for line in lines:
@@ -79,6 +80,10 @@ def save(request, *, lines, partners=(), sends=False, is_urgent=False, seen=None
         named = set(partners)
     if request.is_urgent and not was_urgent:
         emails.urgent(request, by=by)
+    elif was_urgent and not request.is_urgent:
+        emails.can_wait(request, by=by)
+    if dropped := named_before - set(partners):
+        emails.no_longer_named(request, dropped, by=by)
     if request.sent_at and named:
         emails.named(request, named, by=by)
     return request

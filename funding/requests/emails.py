@@ -5,6 +5,7 @@ from clusters.emails import tell_members
 from funding.emails import nobody_decides, people_of, who_asks, who_runs
 from funding.panel.seats import who_awards_reserve
 from outbox import actions as outbox
+from outbox.models import Email
 
 
 def asked(request, partners, *, by):
@@ -26,6 +27,18 @@ def named(request, schools, *, by):
     """The `schools` that it names as partners. Their people take no part in the decision, so they must hear of it."""
     line = f"{request.asks}. If your school doesn’t take part in that, tell the group’s organisers"
     tell_members(line, to=members.budget_holders(schools), about=request.budget, must_act=True, by=by)
+
+
+def can_wait(request, *, by):
+    """Those who were asked to decide at once."""
+    Email.objects.about(request).filter(template="funding/requests/emails/urgent").withdraw()
+    line = f"{request.school.short_name} now says that this can wait for the panel"
+    outbox.tell(line, to=who_awards_reserve(request), about=request, title=request.title_for_news, by=by)
+
+
+def no_longer_named(request, schools, *, by):
+    line = f"{request.school.short_name} no longer names your school in its request"
+    tell_members(line, to=members.budget_holders(schools), about=request.budget, by=by)
 
 
 def vote_again(request, people, *, by):

@@ -153,7 +153,7 @@ def _request_page(request, asks, *, lines, initial=None, seen=None, **page):
         formset=form.lines if saves and form.has_lines else None,
         preview=preview,
         budget=budget,
-        next_round=budget.rounds.open().first(),
+        next_round=form.instance.round or budget.rounds.open().first(),
         **page,
     )
 

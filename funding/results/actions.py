@@ -14,6 +14,7 @@ from meetings.terms.closures import school_day_after
 
 DAYS_TO_DISAGREE = DAYS_TO_ANSWER = 10
 """School days."""
+NO_PANEL = "There’s no panel planned that could reconsider it. The group’s chair or an organiser must plan one first."
 
 
 @transaction.atomic
@@ -86,7 +87,7 @@ def answer(disagreement, *, text, is_decided_again, by):
         if request.round:
             request.round, request.position = request.budget.rounds.lock_next(), ordering.LAST
             if request.round is None:
-                raise ValidationError("There’s no panel planned that could reconsider it. Plan one first.")
+                raise ValidationError(NO_PANEL)
         request.outcome, request.decided_at, request.decided_by = "", None, None
         constraints.save(request)
         request.votes.filter(interest__in=["", OWN_SCHOOL]).delete()  # what people declared themselves stays

@@ -24,11 +24,14 @@ def disagreed(request, disagreement, *, by):
 
 
 def answered(request, disagreement, *, by):
-    """The school, and whoever disagreed unless they have left it."""
+    """The school, and whoever disagreed unless they have left it. Whoever runs the panel reads if it decides again."""
     to = set(members.budget_holders([request.school]))
     if disagreement.person.has_perm(Permission.FUNDING_WRITE, request):
         to.add(disagreement.person)
     _send("answered", request, to, by=by, disagreement=disagreement)
+    if disagreement.is_decided_again and not request.is_urgent:
+        line, others = f"{by} has asked for this to be decided again", set(who_runs(request.budget)) - to
+        outbox.tell(line, to=others, about=request, title=request.title_for_news, must_act=True, by=by)
 
 
 def _send(template, request, to, **said):

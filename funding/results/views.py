@@ -80,6 +80,7 @@ def answer_disagreement(request, asks):
         title=f"{asks.school.short_name} disagrees",
         lead=f"“{disagreement.text}”",
         check=lambda form: question_about(asks.budget.group, form.cleaned_data["text"]),
+        happens=["The school gets an email. You can’t change your answer afterwards"],
         button="Send",
         refusal=answered or why_not_answered_by(request.user, asks),
         done="We’re telling the school.",

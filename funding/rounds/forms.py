@@ -49,7 +49,7 @@ class RoundForm(SharedForm, forms.ModelForm):
             self.add_error("panel_on", problem)
         elif meeting and "panel_on" in cleaned:
             cleaned["panel_on"] = meets_on
-        if not self.instance.pk and meets_on and meets_on < timezone.localdate():
+        if meets_on and meets_on != self.initial.get("panel_on") and meets_on < timezone.localdate():
             self.add_error("panel_on", "The day of the panel must be today or later")
         if closes_on and closes_on == meets_on:
             self.add_error("closes_on", "Choose an earlier day, so that the panel has time to read")

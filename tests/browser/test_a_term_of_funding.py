@@ -221,7 +221,7 @@ def decide(chair, cluster, asked):
             chair.get_by_label("If only part, how much?").fill("1,000.01")
         chair.get_by_label("Why?").fill("We talked about it.")
         press(chair, "Save the decision")
-        if "part" in outcome:
+        if "Yes" in outcome:
             expect(chair.get_by_role("heading", level=1)).to_have_text("Check the amount")
             press(chair, "Save the decision")
         expect(chair.get_by_role("main")).to_contain_text("will get an email.")
@@ -234,6 +234,7 @@ def award_from_the_reserve(chair, cluster):
     chair.goto(urgent.get_absolute_url())
     stay_and_click(chair.get_by_label("Yes, all of it"))
     chair.get_by_label("Why?").fill("It can’t wait.")
+    press(chair, "Save the decision")
     press(chair, "Save the decision")
 
     assert cluster.budget.purse().from_reserve == 3_000_10

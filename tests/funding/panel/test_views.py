@@ -36,7 +36,8 @@ def test_the_chair_records_votes_and_the_decision_and_goes_on_to_the_next(money,
 
     chair.post(f"/funding/requests/{first.pk}/vote/", {"person": cast.organiser.pk, "answer": "for"})
     page = chair.get(first.get_absolute_url())
-    after = chair.post(f"/funding/requests/{first.pk}/decide/", {"outcome": "all", "reason": "A clear plan"})
+    checked = {"outcome": "all", "reason": "A clear plan", "step": "save"}
+    after = chair.post(f"/funding/requests/{first.pk}/decide/", checked)
 
     assert "1 for, 0 against" in text(page)
     assert "£9,000 left" in text(page).replace("</b>", "")
