@@ -1,5 +1,7 @@
 """Forms of shared invoices."""
 
+import re
+
 from django import forms
 from django.utils import timezone
 
@@ -172,7 +174,13 @@ class InvoiceForm(SharesForm, forms.ModelForm):
         return day
 
     def clean_title(self):
-        return " ".join(self.cleaned_data["title"].split())
+        title = " ".join(self.cleaned_data["title"].split())
+        fee = getattr(self.instance, "fee", None) if self.instance.pk and self.instance.is_fee else None
+        if fee and set(re.findall(r"\b20\d\d(?=[/–-])", title)) - {str(fee.year)}:  # or that year is collected twice
+            raise forms.ValidationError(
+                f"This is the {fee.school_year} fee. For another year, withdraw it and collect again"
+            )
+        return title
 
     def clean(self):
         cleaned, invoice = super().clean(), self.instance

@@ -26,7 +26,8 @@ def _audits(user):
     for audit in audits:
         for school in sorted(schools_in[audit.group_id]):
             if (audit.pk, school) not in answered:
-                text, detail = "Choose your training priorities", f"{audit.group}, for {schools[school].short_name}"
+                text = "Choose your training priorities"
+                detail = f"{audit.group}, for {schools[school].short_name} in {audit.school_year}"
                 url = f"{reverse('partnerships:answer_audit', args=[audit.pk])}?school={school}"
                 yield ToDo(text, detail, "Choose", url, audit.closes_on, audit.group)
 

@@ -39,7 +39,8 @@ class DecisionField(forms.ModelChoiceField):
 
 def ask_which_decision(form, decisions):
     """Let `form` offer `decisions` and the one that was chosen before; without any it doesn't ask."""
-    field, found, chosen = form.fields["decision"], list(decisions), getattr(form.instance, "decision", None)
+    field, found = form.fields["decision"], list(decisions)
+    chosen = getattr(form.instance, "decision", None) if isinstance(form, forms.ModelForm) else None
     if chosen and chosen not in found:
         found.append(chosen)
     if found:

@@ -9,8 +9,9 @@ from django.utils import timezone
 from clusters import history, members
 from clusters.models import Group, Succession
 from common import constraints, dates, editing
+from outbox import actions as outbox
 from partnerships.audits import emails
-from partnerships.audits.models import AuditAnswer, NeedsAudit, Ranking, Theme
+from partnerships.audits.models import ENOUGH_ANSWERS, AuditAnswer, NeedsAudit, Ranking, Theme
 
 FEWEST, MOST = 2, 15
 """Themes of one audit."""
@@ -38,17 +39,32 @@ def open_audit(audit, themes, *, by):
 
 
 @transaction.atomic
-def change_last_day(audit, *, closes_on, by):
-    """Let the schools answer until the end of `closes_on`, and tell them. Raises ValidationError for a day that has
-    gone, and once the audit is closed."""
+def change(audit, *, closes_on, year, by):
+    """Let the schools answer until the end of `closes_on` about the school year `year`, and tell them. An audit that
+    closed without a result opens again. Raises ValidationError for a day that has gone, for a year that has another
+    audit, and once there is a result."""
     _refuse_past(closes_on)
     Group.objects.lock_open(audit.group)
-    audit = _lock_open(audit)
-    if audit.closes_on != closes_on:
-        audit.closes_on, audit.reminded_at = closes_on, None
+    audit = NeedsAudit.objects.select_for_update(no_key=True).filter(pk=audit.pk).first()
+    if not audit or not can_change(audit):
+        raise ValidationError(CLOSED)
+    if audit.year != year:
+        audit.year = year
+        constraints.save(audit)
+        outbox.retitle(about=audit)
+        _record(f"changed the year of the audit of need to {audit.school_year}", audit, by=by)
+        emails.year_changed(audit, by=by)
+    if audit.closes_on != closes_on or audit.closed_at:
+        audit.closes_on, audit.reminded_at, audit.closed_at = closes_on, None, None
         audit.save()
         _record(f"moved the last day of the audit of need to {dates.day(closes_on)}", audit, by=by)
         emails.last_day_changed(audit, by=by)
+
+
+def can_change(audit):
+    """Whether `audit` is open or could open again. Once members have seen a result, a later answer could be worked out
+    from how it changes."""
+    return audit.is_open or audit.answers.count() < ENOUGH_ANSWERS
 
 
 @transaction.atomic

@@ -8,6 +8,7 @@ from outbox import actions as outbox
 from partnerships.audits.models import ENOUGH_ANSWERS
 
 TOO_FEW = "Fewer than three schools answered, so only the organisers see the result"
+NOBODY = "No school answered"
 
 
 def who_is_asked(group):
@@ -29,8 +30,15 @@ def reminder(audit):
 
 def last_day_changed(audit, *, by):
     """Those that have answered hear it too: they can change their answer until then."""
+    for closed in (TOO_FEW, NOBODY):
+        outbox.take_back_ending(closed, about=audit)
     line, to = f"The last day to answer is now {dates.day(audit.closes_on)}", who_is_asked(audit.group)
     outbox.tell(line, to=to, about=audit, day=audit.closes_on, expires_at=audit.closes_at, by=by)
+
+
+def year_changed(audit, *, by):
+    line = f"{by} corrected the year: it’s about {audit.school_year}"
+    outbox.tell(line, to=who_is_asked(audit.group), about=audit, by=by)
 
 
 def result(audit, *, by):
@@ -39,7 +47,7 @@ def result(audit, *, by):
     first = "; ".join(f"{place}. {theme}" for place, theme in enumerate(audit.themes.ranked()[:3], start=1))
     line, answers = f"What is needed most: {first}", audit.answers.count()
     if answers < ENOUGH_ANSWERS:
-        line = f"The audit has closed. {TOO_FEW if answers else 'No school answered'}"
+        line = f"The audit has closed. {TOO_FEW if answers else NOBODY}"
     outbox.tell(line, to=[*who_is_asked(audit.group), *members.organisers(audit.group)], about=audit, by=by)
 
 

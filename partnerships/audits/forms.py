@@ -12,25 +12,27 @@ from partnerships.audits.models import CHOICES, AuditAnswer, NeedsAudit, Theme
 LABELS = ["First choice", "Second choice", "Third choice", "Fourth choice", "Fifth choice"]
 
 
-class LastDayForm(forms.Form):
+class WhenForm(forms.Form):
+    """Which year an audit is about, and until when it's answered."""
+
+    year = forms.TypedChoiceField(label="School year to plan for", coerce=int, widget=forms.RadioSelect)
     closes_on = DateField(label="Last day to answer", validators=[refuse_unlikely])
 
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.fields["year"].choices = years.choices()
 
-class AuditForm(LastDayForm, forms.ModelForm):
+
+class AuditForm(WhenForm, forms.ModelForm):
     themes = LinesField(
         longest=Theme._meta.get_field("text").max_length,
         widget=forms.Textarea({"rows": 8}),
         help_text=f"One on each line, such as Reading in key stage 2. Each member chooses up to {CHOICES}",
     )
-    year = forms.TypedChoiceField(label="School year to plan for", coerce=int, widget=forms.RadioSelect)
 
     class Meta:
         model = NeedsAudit
         fields = ["themes", "year", "closes_on"]
-
-    def __init__(self, *args, **kwargs):
-        super().__init__(*args, **kwargs)
-        self.fields["year"].choices = years.choices()
 
     def clean_themes(self):
         """Each once, however it is capitalised, and without a column that numbers them."""

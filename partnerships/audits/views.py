@@ -16,7 +16,7 @@ from common.wording import count
 from meetings.terms import closures
 from partnerships import years
 from partnerships.audits import actions, emails
-from partnerships.audits.forms import AnswerForm, AuditForm, LastDayForm
+from partnerships.audits.forms import AnswerForm, AuditForm, WhenForm
 from partnerships.audits.models import CHOICES, ENOUGH_ANSWERS, AuditAnswer, NeedsAudit
 
 
@@ -40,6 +40,7 @@ def audit(request, audit):
         "answers": answers.values(),
         "answered": f"{len(answers)} of {in_number(asked)}",
         "is_hidden": is_hidden,
+        "has_too_few": len(answers) < ENOUGH_ANSWERS,
         "themes": themes,
         "points": [(theme, theme.points, theme.points) for theme in themes],
     }
@@ -71,18 +72,19 @@ def open_audit(request, group):
 
 @requires(Permission.PARTNERSHIP_LEAD, on=NeedsAudit)
 def change_audit(request, audit):
-    """Give the schools more time to answer, or less."""
+    """Give the schools more time to answer, or less, or correct the year."""
     return form_page(
         request,
-        LastDayForm(request.POST or None, initial={"closes_on": audit.closes_on}),
-        lambda form: actions.change_last_day(audit, **form.cleaned_data, by=request.user),
-        title="Change the last day to answer",
-        lead=f"At the moment, it’s {dates.day(audit.closes_on)}.",
+        WhenForm(request.POST or None, initial={"year": audit.year, "closes_on": audit.closes_on}),
+        lambda form: actions.change(audit, **form.cleaned_data, by=request.user),
+        title="Change the year or the last day" if audit.is_open else "Open the audit of need again",
+        lead=f"At the moment, it’s about {audit.school_year}, and its last day is {dates.day(audit.closes_on)}.",
         happens=[
+            "The answers so far are kept",
             "The schools see the new day in their daily summary, or get an email now if it’s very soon",
             "Those that haven’t answered get a reminder in the last week",
         ],
-        refusal="" if audit.is_open else actions.CLOSED,
+        refusal="" if actions.can_change(audit) else actions.CLOSED,
         check=lambda form: _closed_schools(form, audit.group),
         button="Save",
         back=audit,
@@ -154,7 +156,7 @@ def close_audit(request, audit):
         title=f"Close the {str(audit).lower()}?",
         lead=f"{count(answers, 'answer has', 'answers have')} come in so far.",
         happens=[
-            "Nobody else can answer. You can’t undo this",
+            "Nobody else can answer" + (". You can’t undo this" if answers >= ENOUGH_ANSWERS else ""),
             "The members are told the result" if answers >= ENOUGH_ANSWERS else emails.TOO_FEW,
         ],
         shows=shows,

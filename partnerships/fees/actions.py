@@ -8,12 +8,13 @@ from django.db import transaction
 from django.utils import timezone
 
 from clusters import history, members
-from clusters.models import Group, School, Succession
+from clusters.models import Group, School, SchoolInvitation, Succession
 from clusters.successions.pupils import fill_in_pupils
 from common import constraints, editing
 from common.money import pounds
 from common.wording import cut
 from ledger import actions as ledger
+from ledger.corrections.actions import shares_now
 from ledger.funds.actions import open_fund
 from ledger.models import Fund, Share, SharedInvoice
 from partnerships import years
@@ -54,7 +55,7 @@ class Bill:
     counted_on: date | None
     """The date of the oldest numbers of pupils."""
     joining: list[School]
-    """Those that join later, before the year is over. They can't be asked yet."""
+    """Those that are invited or join later, before the year is over. They can't be asked yet."""
     with_old_pupils: list[School]
     """Those that pay for the pupils of their old schools."""
 
@@ -97,6 +98,8 @@ def bill_of(partnership, year):
     paid_for = {former.get(each.pk) for each in joined}  # an academy, under its old name
     joining = [each for each in joining if each.pk not in paid_for]
     joining += [each for each in _awaited_academies(closed) if each not in in_year]
+    invited = SchoolInvitation.objects.open().filter(group=partnership, starts_on__lt=date(year + 1, 9, 1))
+    joining += [each.school for each in invited.for_listing() if each.school not in [*joined, *joining]]
     schools = [member for member in joined if not member.is_partner]
     with_old_pupils = fill_in_pupils(schools) if scheme.pupil_pence else {}
     partners = members.budget_holders_by_school([member for member in joined if member.is_partner])
@@ -133,6 +136,14 @@ def not_charged(fee):
     former = Succession.objects.former_schools([each.pk for each in joined])
     charged |= {new for old, new in former.items() if old in charged}
     return [each for each in joined if each.pk not in charged]
+
+
+def gone_by_its_year(fee):
+    """The members that pay something of `fee`, and will have left when its year begins."""
+    staying = fee.group.memberships.not_ended().exclude(ends_on__lte=date(fee.year, 9, 1))
+    staying = set(staying.values_list("school", flat=True))
+    staying |= Succession.objects.former_schools(staying).keys()  # an academy stays under another name
+    return [school for school, share in shares_now(fee.invoice).items() if share.net_pence and school.pk not in staying]
 
 
 def years_to_collect(partnership):

@@ -5,7 +5,7 @@ from django import forms
 from common.editing import SharedForm
 from common.forms import PoundsField
 from meetings.decisions.forms import DecisionField, ask_which_decision
-from partnerships.fees.models import MOST_PENCE, Fee, FeeScheme
+from partnerships.fees.models import MOST_PENCE, FeeScheme
 
 
 class FeeSchemeForm(SharedForm, forms.ModelForm):
@@ -35,7 +35,7 @@ class FeeSchemeForm(SharedForm, forms.ModelForm):
         return cleaned | {name: cleaned[name] or 0 for name in self.Meta.fields if name in cleaned}
 
 
-class CollectForm(forms.ModelForm):
+class CollectForm(forms.Form):
     """For which of the `years`, and who agreed it. `seen_pence` is the total on the page that was checked."""
 
     year = forms.TypedChoiceField(
@@ -46,10 +46,6 @@ class CollectForm(forms.ModelForm):
     )
     decision = DecisionField(label="Which decision agreed it?", help_text="Every member sees it next to their share")
     seen_pence = forms.IntegerField(required=False, widget=forms.HiddenInput)
-
-    class Meta:
-        model = Fee
-        fields = ["year"]
 
     def __init__(self, *args, years, decisions=(), **kwargs):
         super().__init__(*args, **kwargs)

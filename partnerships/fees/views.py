@@ -2,19 +2,20 @@
 
 from django.shortcuts import render
 from django.urls import reverse
+from django.utils import timezone
 
 from clusters import members
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.money import pounds
 from common.pages import form_page, typed
-from common.school_days import year_of
+from common.school_days import year_in_words, year_of
 from common.wording import listed
 from ledger.models import with_status
 from meetings.models import Decision
 from partnerships.fees import actions
 from partnerships.fees.forms import CollectForm, FeeSchemeForm
-from partnerships.fees.models import Fee, FeeScheme
+from partnerships.fees.models import FeeScheme
 from partnerships.models import Partnership
 
 
@@ -25,7 +26,15 @@ def fee(request, partnership):
     with_status(fee.invoice for fee in fees)
     running = [fee for fee in fees if fee.year >= year_of() and fee.total_pence and not fee.is_cancelled]
     uncharged = [(fee, listed(map(str, joined))) for fee in running if (joined := actions.not_charged(fee))]
-    context = {"partnership": partnership, "scheme": scheme, "fees": fees, "uncharged": uncharged}
+    ahead = [fee for fee in running if fee.year > year_of()]
+    context = {
+        "partnership": partnership,
+        "scheme": scheme,
+        "fees": fees,
+        "uncharged": uncharged,
+        "leaving": [(fee, listed(map(str, gone))) for fee in ahead if (gone := actions.gone_by_its_year(fee))],
+        "at_old_rates": [fee for fee in running if scheme and not fee.invoice.is_issued and fee.rates != scheme.rates],
+    }
     return render(request, "partnerships/fees/detail.html", context)
 
 
@@ -58,12 +67,13 @@ def collect_fee(request, partnership):
         actions.collect(partnership, **form.cleaned_data, by=request.user)
 
     to_collect = actions.years_to_collect(partnership)
-    first = min((year for year, _ in to_collect), default=None)
+    is_summer = timezone.localdate().month in (6, 7, 8)  # when a fee is more likely for the year to come
+    usual = (max if is_summer else min)((year for year, _ in to_collect), default=None)
     return form_page(
         request,
         CollectForm(
             request.POST or None,
-            instance=Fee(group=partnership, year=first),
+            initial={"year": usual},
             years=to_collect,
             decisions=Decision.objects.recent_for(request.user, partnership),
         ),
@@ -80,7 +90,8 @@ def collect_fee(request, partnership):
 
 def _check(partnership, form):
     """What each member pays and who is told. Raises ValidationError where that can't be worked out."""
-    bill = actions.bill_of(partnership, form.cleaned_data["year"])
+    year = form.cleaned_data["year"]
+    bill = actions.bill_of(partnership, year)
     told = dict(members.budget_holders_by_school([school for school, pence in bill.amounts.items() if pence]))
     happens = [
         "The people above are asked to agree their own share, and can see what the others pay",
@@ -98,12 +109,12 @@ def _check(partnership, form):
     if joining := [str(member) for member in bill.joining]:
         happens.append(f"Left out, because they haven’t joined yet: {listed(joining)}. Wait, or correct the fee later")
     return {
-        "title": f"Check the {form.instance.school_year} fee",
+        "title": f"Check the {year_in_words(year)} fee",
         "lead": f"Members pay {bill.scheme}.",
         "about": "partnerships/fees/_bill.html",
         "bill": bill,
         "amounts": [(*row, told.get(row[0], [])) for row in bill.rows],
         "happens": happens,
-        "button": f"Collect the {form.instance.school_year} fee",
+        "button": f"Collect the {year_in_words(year)} fee",
         "typed": [*typed(form), ("seen_pence", bill.total_pence)],
     }

@@ -63,6 +63,7 @@ def withdraw(story, *, by):
         HelpOffer.objects.filter(story=story).update(story=None, written_for=None)  # they can write it again
         outbox.withdraw(about=story)
         _record("withdrew", story, by=by)
+        _tell_author(f"{by} withdrew your story", story, must_act=True, by=by)
 
 
 @transaction.atomic

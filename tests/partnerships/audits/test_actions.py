@@ -179,7 +179,7 @@ def test_a_closed_group_opens_and_closes_no_audit_and_nobody_there_is_written_to
     for attempt in (
         lambda: open_audit(year=2028),
         lambda: actions.close(audit, by=cast.lead),
-        lambda: actions.change_last_day(audit, closes_on=audit.closes_on + timedelta(days=7), by=cast.lead),
+        lambda: actions.change(audit, closes_on=audit.closes_on + timedelta(days=7), year=2027, by=cast.lead),
         lambda: actions.withdraw(audit, by=cast.lead),
     ):
         with pytest.raises(ValidationError, match="Learning partnership was closed"):
@@ -200,12 +200,12 @@ def waiting(user):
 
 def test_an_open_audit_waits_for_a_school_until_anyone_there_answers(cast, audit, answer, run_out):
     text = "Choose your training priorities"
-    assert waiting(cast.member) == waiting(cast.sbm) == [(text, "Learning partnership, for Moss Bank")]
+    assert waiting(cast.member) == waiting(cast.sbm) == [(text, "Learning partnership, for Moss Bank in 2027/28")]
     assert waiting(cast.governor) == waiting(cast.outsider) == []
 
     answer(cast.moss_bank, "Reading", by=cast.sbm)
     assert waiting(cast.member) == []
-    assert waiting(cast.organiser) == [(text, "Learning partnership, for Brook Lane")]
+    assert waiting(cast.organiser) == [(text, "Learning partnership, for Brook Lane in 2027/28")]
 
     run_out(audit)
     assert waiting(cast.organiser) == []

@@ -156,15 +156,16 @@ def test_an_audit_is_not_withdrawn_once_a_school_has_answered(cast, lead, page, 
     assert NeedsAudit.objects.get().is_open
 
 
-def test_the_last_day_can_be_changed_until_the_audit_is_closed(cast, lead, page, answered, emails_to):
-    change = page("change_audit", answered)
-    assert "must be today or later" in text(send(lead, change, **today_in("closes_on") | {"closes_on_year": 2025}))
+def test_the_last_day_can_be_changed_until_there_is_a_result(cast, lead, page, answered, answer, emails_to):
+    change, typed = page("change_audit", answered), {"year": 2027, **today_in("closes_on")}
+    assert "must be today or later" in text(send(lead, change, **typed | {"closes_on_year": 2025}))
 
-    shown = text(send(lead, change, **today_in("closes_on")))
+    shown = text(send(lead, change, **typed))
 
     today = dates.day(timezone.localdate())
     assert f"The last day is {today}" in shown
     assert f"The last day to answer is now {today}" in emails_to(cast.member)[-1].text
+    answer(cast.ferndale, "Reading", by=cast.third)
     actions.close(answered, by=cast.lead)
     assert actions.CLOSED in text(lead.get(change))
 
@@ -200,11 +201,11 @@ def test_a_page_left_open_doesnt_take_back_more_time(cast, sign_in, audit):
 
     audit.refresh_from_db()
     assert audit.closes_on == date(2026, 12, 14)
-    assert "At the moment, it’s Monday 14 December 2026" in words(asked)
+    assert "its last day is Monday 14 December 2026" in words(asked)
 
 
 def test_a_last_day_that_is_weeks_away_waits_for_the_summary(cast, audit, news_to):
-    actions.change_last_day(audit, closes_on=date(2026, 12, 14), by=cast.lead)
+    actions.change(audit, closes_on=date(2026, 12, 14), year=2027, by=cast.lead)
 
     assert news_to(cast.member)[-1].endswith("The last day to answer is now Monday 14 December 2026")
 

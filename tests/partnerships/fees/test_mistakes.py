@@ -1,0 +1,52 @@
+"""A fee for the wrong year, at the wrong rate, or of the wrong members."""
+
+from datetime import date
+
+import pytest
+from django.urls import reverse
+
+from partnerships.actions import add_schools
+from tests.pages import press, words
+from tests.present import in_days, now
+
+__all__ = ["now"]
+
+
+def test_a_fee_cannot_be_named_after_another_year(collect, lead):
+    invoice = collect().invoice
+
+    refused = press(lead, lead.get(reverse("ledger:change", args=[invoice.pk])), step="save", title="Fee for 2027/28")
+
+    assert "This is the 2026/27 fee. For another year, withdraw it" in words(refused)
+
+
+@pytest.mark.parametrize(("today", "year"), [("2027-05-28", "2026/27"), ("2027-07-05", "2027/28")])
+def test_in_summer_the_fee_is_for_the_year_to_come(cast, scheme, sign_in, page, now, today, year):
+    now.move_to(f"{today}T09:00Z")
+    lead = sign_in(cast.lead)
+
+    assert f"Check the {year} fee" in words(press(lead, lead.get(page("collect_fee"))))
+
+
+def test_the_check_names_schools_that_are_only_invited(cast, scheme, lead, page):
+    add_schools(cast.partnership, [cast.ferndale], starts_on=in_days(0), by=cast.lead)
+
+    assert f"haven’t joined yet: {cast.ferndale}" in words(press(lead, lead.get(page("collect_fee"))))
+
+
+def test_other_rates_point_to_the_fee_that_is_still_asked_for(collect, lead, page):
+    collect()
+    assert "earlier rates" not in words(lead.get(page("fee")))
+
+    saved = press(lead, lead.get(page("fee_scheme")), pupil_pence="0.05")
+
+    assert "Members are still asked for the 2026/27 fee at the earlier rates" in words(saved)
+
+
+def test_a_member_that_leaves_before_the_year_that_it_is_charged_for_is_named(cast, collect, issue, lead, page):
+    issue(collect(year=2027).invoice)
+    assert "will have left" not in words(lead.get(page("fee")))
+
+    cast.partnership.memberships.filter(school=cast.moss_bank).update(ends_on=date(2027, 9, 1))
+
+    assert f"are charged for it: {cast.moss_bank}." in words(lead.get(page("fee")))
