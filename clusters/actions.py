@@ -316,8 +316,10 @@ def relink_news(membership):
 
 @transaction.atomic
 def leave(membership, *, ends_on, by):
-    """Take a school out of its group as `take_out` does, and tell the organisers."""
+    """Take a school out of its group as `take_out` does, and tell the organisers and the school's people."""
+    seated = members.seated_posts(membership.group, schools=[membership.school])[membership.school]
     take_out(membership, ends_on=ends_on, by=by)
+    emails.own_school_left(membership, [post.user for post in seated if post.accepted_at], by=by)
     emails.school_left(membership, by=by)
 
 

@@ -179,6 +179,17 @@ def only_invited(school, successors):
     return [f"{each} belongs to another council, so it may first have to accept an invitation" for each in others]
 
 
+def own_school_left(membership, seated, *, by):
+    """Those who lead the school, and those who were `seated` in the group for it, hear that it leaves."""
+    school, group = membership.school, membership.group
+    if membership.is_to_come and membership.ends_on == membership.starts_on:
+        line = f"{school} won’t be joining {group} after all"
+    else:
+        line = f"{by} took {school} out of {group}: its last day there is {dates.day(membership.last_day)}"
+        line += ". Delete the group’s later meetings from your calendar"
+    outbox.tell(line, to={*seated, *members.leaders_of(school)}, about=school, must_act=True, by=by)
+
+
 def school_left(membership, *, successors=(), by):
     """Those who organise the group hear that a school leaves it, and which schools take its place."""
     if membership.is_to_come and membership.ends_on == membership.starts_on:

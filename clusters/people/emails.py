@@ -203,8 +203,10 @@ def shares_role(post):
 
 def term_set(post, before, *, by):
     """The person hears until when they hold their post. So do those who were warned of an earlier end."""
-    line = f"{by} recorded that your term as {post.title} ends on {dates.day(post.last_day)}"
-    outbox.tell(line, to=[post.user], about=post.school, by=by)
+    recorded = f"{by} recorded that your term as {post.title} ends on"
+    if before.ends_on:
+        outbox.take_back(f"{recorded} {dates.day(before.last_day)}", about=post.school, reader=post.user)
+    outbox.tell(f"{recorded} {dates.day(post.last_day)}", to=[post.user], about=post.school, by=by)
     if before.ends_on and before.term_told_on:
         for earlier in (_warning_of_term(before), _news_of_term(before)):
             outbox.take_back(earlier, about=post.school)

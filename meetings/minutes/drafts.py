@@ -1,9 +1,12 @@
 """Minutes that can still be written into."""
 
 from django.core.exceptions import ValidationError
+from django.db.models import Q
 
+from clusters import members
 from common import dates
 from meetings.attendance.models import Attendance
+from meetings.invited import takes_part
 from meetings.minutes.models import Minutes
 from meetings.models import Meeting
 from meetings.schools import rows_of
@@ -29,9 +32,12 @@ def lock_minutes(meeting, *, by):
 
 
 def _forget_note_taker_who_had_left(meeting):
-    """If their last role ran out before `meeting`, the minutes mustn't say that they took the notes."""
+    """If they had left the group before `meeting`, the minutes mustn't say that they took the notes."""
+    if not meeting.note_taker or takes_part(meeting.note_taker, meeting):
+        return
     day = dates.in_london(meeting.starts_at).date()
-    if meeting.note_taker and not meeting.note_taker.posts.exclude(ends_on__lte=day).exists():
+    in_group = Q(group=meeting.group) | Q(school__in=members.member_schools(meeting.group, day))
+    if not meeting.note_taker.posts.accepted().on(day).filter(in_group).exists():
         meeting.note_taker = None
         meeting.save(update_fields=["note_taker"])
 

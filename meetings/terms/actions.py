@@ -40,7 +40,8 @@ def set_terms(authority, terms, *, seen=(), by):
     new, gone = changes(authority, terms, corrected=seen)
     holidays = _holidays_ahead(authority)
     opposite = _line_about(changed_days(gone, new), authority)
-    undoes_a_slip = outbox.take_back(opposite, about=authority)  # which nobody has heard of yet
+    empties_a_year = {term.school_year for term in gone} - {term.school_year for term in terms}
+    undoes_a_slip = not empties_a_year and outbox.take_back(opposite, about=authority)  # nobody has heard of it yet
     for term in gone:
         term.delete()
     for term in new:
@@ -54,6 +55,7 @@ def set_terms(authority, terms, *, seen=(), by):
             outbox.tell(line, to=leaders, about=authority, url=reverse("dates"), by=by)
         # Meetings may have been booked before their year had any terms.
         closed |= _holidays_ahead(authority) - holidays
+        opened |= {*weekdays(*term.days) for term in new}
         _tell_of_meetings(
             authority, closed, opened, groups=authority.groups.all(), hosts=authority.schools.all(), by=by
         )

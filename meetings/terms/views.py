@@ -25,15 +25,20 @@ def terms(request, authority):
     to_correct = [term for term in authority.terms.all() if str(term.school_year) == year] if year else []
     saved = [] if to_correct else list(authority.terms.not_over())
     initial = {"text": "\n".join(map(_as_line, to_correct))}
+
+    def save(form):
+        actions.set_terms(authority, form.read.terms, seen=to_correct, by=request.user)
+        return form.read.terms
+
     return form_page(
         request,
         TermsForm(request.POST or None, request.FILES or None, initial=initial, nation=authority.nation),
-        lambda form: actions.set_terms(authority, form.read.terms, seen=to_correct, by=request.user),
+        save,
         title=f"Correct the term dates of {year_in_words(int(year))}" if to_correct else f"Term dates for {authority}",
         lead="Anyone booking a meeting is warned when schools are closed.",
         check=lambda form: _understood(form, authority, to_correct),
         shows=_while_correcting(to_correct),
-        done="The term dates are saved.",
+        done=lambda terms: f"The term dates are {'saved' if terms else 'removed'}.",
         back=authority,
         about="meetings/terms/_saved.html",
         saved=saved,

@@ -247,16 +247,19 @@ class Contract(Dated, models.Model):
         return [each for each in leavers if self.is_paid_for(each) or before.is_paid_for(each)]
 
     def usual_first_day(self, schools):
-        """From when one of `schools` that joins today probably pays. In the month after the contract was recorded,
-        schools answer the invitation for all of its year, unless they opened or came into the group later.
-        Needs the members."""
-        today, recorded_on = timezone.localdate(), timezone.localdate(self.recorded_at)
-        if recorded_on < today - LATE or any(member.school in schools for member in self.members.all()):
+        """From when one of `schools` that joins today probably pays; None if that depends on which. In the month after
+        the contract was recorded, schools answer the invitation for all of its year, unless they opened or came into
+        the group later. Needs the members."""
+        today = timezone.localdate()
+        is_recent = today - LATE <= timezone.localdate(self.recorded_at)
+        if not is_recent or any(member.school in schools for member in self.members.all()):
             return max(today, self.starts_on)
-        # An earlier membership may only say when the group began to use the portal.
-        came_later = self.group.memberships.current().filter(school__in=schools, starts_on__gt=recorded_on)
-        opened = [school.opened_on for school in schools if school.opened_on]
-        return max([self.year_of(today)[0], *opened, *came_later.values_list("starts_on", flat=True)])
+        since = dict(self.group.memberships.current().values_list("school", "starts_on"))
+        # The first memberships may only say when the group began to use the portal.
+        came_later = {school: day for school, day in since.items() if day > min(since.values())}
+        year_began = self.year_of(today)[0]
+        days = {max(filter(None, [year_began, each.opened_on, came_later.get(each.pk)])) for each in schools}
+        return days.pop() if len(days) == 1 else None
 
     def is_paid_for(self, member):
         """Whether another school pays the supplier for `member`."""

@@ -230,7 +230,10 @@ def send_someone_else(request, cover):
         act,
         title="Send someone else",
         lead=f"{cover.who} was to cover at {cover.school}." if cover.who else "",
-        happens=[f"Please tell {cover.who} yourself"] if cover.person_name else [],
+        happens=[
+            "Whoever you choose gets an email too, if they have an account",
+            *([f"Please tell {cover.who} yourself"] if cover.person_name else []),
+        ],
         told=emails.who_is_told(cover),
         button=f"Tell {cover.school}",
         refusal=refusal,

@@ -139,6 +139,14 @@ def test_organisers_read_whether_a_removed_school_had_joined(cast, sign_in, news
     assert f"{cast.moss_bank} {news}" in news_to(cast.organiser)[-1]
 
 
+def test_the_people_of_a_school_that_is_removed_hear_of_it(cast, sign_in, news_to):
+    client, membership = sign_in(cast.officer), cast.cluster.memberships.get(school=cast.moss_bank)
+
+    press(client, client.get(reverse("take_out", args=[membership.pk])))
+
+    assert f"took {cast.moss_bank} out of {cast.cluster}" in news_to(cast.member)[-1]
+
+
 @pytest.mark.parametrize("reads_papers", [False, True])
 def test_a_head_teacher_does_not_pass_on_actions_of_a_group_they_are_not_in(cast, sign_in, news_to, reads_papers):
     if reads_papers:

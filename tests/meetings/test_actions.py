@@ -320,6 +320,16 @@ def test_the_minutes_do_not_name_a_note_taker_whose_role_has_run_out(cast, meeti
     assert Meeting.objects.get().minutes.taken_by == (cast.organiser if has_gone else cast.member)
 
 
+def test_the_minutes_do_not_name_a_note_taker_whose_school_has_left(cast, meeting, now):
+    Meeting.objects.update(note_taker=cast.member)
+    cast.moss_bank.memberships.update(ends_on=date(2027, 1, 1))
+    now.move_to(meeting.ends_at)
+
+    begin(meeting, by=cast.organiser)
+
+    assert Meeting.objects.get().minutes.taken_by == cast.organiser
+
+
 def test_the_successor_of_a_head_who_left_is_reminded(cast, meeting, now):
     now.move_to(A_WEEK_BEFORE)
     cast.member.posts.update(ends_on=date(2027, 1, 1))

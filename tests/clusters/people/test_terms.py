@@ -103,6 +103,7 @@ def test_whoever_was_warned_of_a_term_hears_its_new_last_day(post, cast, news_to
         post = governors.set_term(post, ends_on=in_days(days), by=cast.officer)
 
     assert not news_to(cast.officer)
+    assert len(news_to(post.user)) == 1
     assert [line.endswith(f"now ends on {post.last_day:%A %-d %B %Y}") for line in news_to(cast.member)] == [
         True
     ] * was_warned

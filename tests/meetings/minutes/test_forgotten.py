@@ -33,7 +33,7 @@ def new_line(client, meeting, kind):
 
 
 def test_an_absent_school_is_asked_about_it_and_the_others_hear(cast, sent, sign_in, emails_to, news_to):
-    client = sign_in(cast.organiser)
+    client = sign_in(cast.of_cluster.clerk)
     opened = new_line(client, sent, "decision")
     assert "we’ll tell everyone, and absent schools can reply. You can’t remove it afterwards." in words(opened)
 
@@ -42,7 +42,7 @@ def test_an_absent_school_is_asked_about_it_and_the_others_hear(cast, sent, sign
 
     (asked,) = [email for email in emails_to(cast.member) if email.subject.startswith("A decision was added")]
     assert "We share a minibus" in asked.body
-    assert "added this decision to the minutes" in news_to(cast.of_cluster.clerk)[-1]
+    assert "added this decision to the minutes" in news_to(cast.organiser)[-1]
     assert decisions.reply(sent.decisions.get(), cast.moss_bank, choice="object", reason="Too dear", by=cast.member)
     assert "after the minutes went out" in words(client.get(reverse("meetings:minutes", args=[sent.pk])))
 

@@ -61,14 +61,24 @@ def test_terms_that_were_saved_for_the_wrong_year_are_removed(cast, sign_in, ter
     assert [str(term.first_day) for term in Term.objects.all()] == left
 
 
-def test_nobody_hears_of_a_year_that_is_emptied_and_entered_again(cast, news_to):
-    days = {"first_day": date(2026, 11, 2), "last_day": date(2026, 12, 18)}
+def test_nobody_hears_of_a_year_that_is_emptied_and_entered_again(cast, meeting, news_to):
+    days = {"first_day": date(2027, 1, 4), "last_day": date(2027, 2, 12)}
     actions.set_terms(cast.ashworth, [], seen=[Term.objects.create(authority=cast.ashworth, **days)], by=cast.officer)
     assert "no term dates at the moment" in news_to(cast.member)[0]
 
     actions.set_terms(cast.ashworth, [Term(**days)], by=cast.officer)
 
-    assert not news_to(cast.member)
+    assert not news_to(cast.member) + news_to(cast.organiser)
+
+
+def test_a_year_that_is_emptied_while_another_comes_back_is_told_of(cast, news_to):
+    this, following = ({"first_day": date(year, 11, 2), "last_day": date(year, 12, 17)} for year in (2026, 2027))
+    saved = [Term.objects.create(authority=cast.ashworth, **days) for days in (this, following)]
+    actions.set_terms(cast.ashworth, [], seen=saved[1:], by=cast.officer)
+
+    actions.set_terms(cast.ashworth, [Term(**following)], seen=saved[:1], by=cast.officer)
+
+    assert len(news_to(cast.member)) == 2
 
 
 def test_nobody_hears_of_a_slip_that_is_put_right_before_the_summary(cast, news_to):

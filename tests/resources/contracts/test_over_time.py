@@ -374,7 +374,8 @@ def test_a_school_that_has_a_share_is_not_asked_to_pay_twice(cast, draft, join, 
 @pytest.mark.parametrize(
     ("today", "in_group_since", "first_day", "warning"),
     [
-        ("2026-12-10", "2026-11-20", "2026-09-01", "too early or late"),
+        ("2026-12-10", "2026-11-02", "2026-09-01", "too early or late"),
+        ("2026-12-10", "2026-11-20", "2026-11-20", "too early or late"),
         ("2026-12-10", "2026-12-01", "2026-12-01", "too early or late"),
         ("2027-01-11", "2024-09-01", "2027-01-11", "If it began earlier"),
     ],
@@ -382,6 +383,7 @@ def test_a_school_that_has_a_share_is_not_asked_to_pay_twice(cast, draft, join, 
 def test_a_school_that_answers_the_invitation_joins_for_its_whole_year(
     cast, contract, sign_in, now, today, in_group_since, first_day, warning
 ):
+    cast.cluster.memberships.update(starts_on="2026-11-02")
     cast.moss_bank.memberships.update(starts_on=in_group_since)
     now.move_to(f"{today}T09:00Z")
     sbm = sign_in(cast.sbm)
@@ -397,6 +399,7 @@ def test_an_academy_does_not_pay_from_before_it_opened(cast, contract):
     cast.moss_bank.opened_on = date(2026, 11, 1)
 
     assert contract.usual_first_day([cast.moss_bank]) == date(2026, 11, 1)
+    assert contract.usual_first_day([cast.moss_bank, cast.brook_lane]) is None
 
 
 def test_each_contract_with_a_supplier_is_renewed_by_itself_without_a_payer_that_has_left(cast, draft, contract, now):
