@@ -210,4 +210,5 @@ def add_walk_in(request, event):
         refusal=actions.why_no_walk_in(event),
         done="They’re checked in.",
         back=reverse("training:guests", args=[event.pk]),
+        back_name="Check in",
     )
