@@ -186,8 +186,16 @@ def own_school_left(membership, seated, *, by):
         line = f"{school} won’t be joining {group} after all"
     else:
         line = f"{by} took {school} out of {group}: its last day there is {dates.day(membership.last_day)}"
-        line += ". Delete the group’s later meetings from your calendar"
+        line += f". {_check_calendar(group)}"
     outbox.tell(line, to={*seated, *members.leaders_of(school)}, about=school, must_act=True, by=by)
+
+
+def take_back_own_school_left(membership):
+    outbox.take_back_ending(_check_calendar(membership.group), about=membership.school)
+
+
+def _check_calendar(group):
+    return f"Check whether you still go to any later meetings of {group} that are in your calendar"
 
 
 def school_left(membership, *, successors=(), by):

@@ -14,7 +14,6 @@ from common.wording import listed
 from funding import formula
 from funding.models import Budget
 
-TO_CORRECT = "To correct its amount, change it on the cluster’s funding page. For more money, choose another name"
 FORMULA = ("per_school", "per_pupil", "per_disadvantaged")
 
 
@@ -142,5 +141,8 @@ class GiveForm(forms.Form):
         elif empty := [str(budget.group) for budget in self.budgets if not budget.amount_pence]:
             self.add_error("groups", f"Untick {listed(empty)}: at these rates there is nothing to give")
         elif taken := [str(group) for group in cleaned["groups"].filter(funds__name=cleaned["name"])]:
-            self.add_error("name", f"There’s already a fund with this name in {listed(taken)}. {TO_CORRECT}")
+            problem = (
+                f"There’s already a fund with this name. Untick {listed(taken)}, or choose another name to give more"
+            )
+            self.add_error("name", f"{problem}. To correct an amount, change it on the cluster’s funding page")
         return cleaned

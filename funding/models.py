@@ -67,11 +67,10 @@ class Purse:
 
 
 class BudgetQuerySet(ScopedQuerySet):
-    def with_same_days(self, groups, first_day, last_day):
-        """Those of `groups` that run from `first_day` to `last_day`."""
-        return (
-            self.filter(group__in=groups, first_day=first_day, last_day=last_day).select_related("group").order_by("pk")
-        )
+    def overlapping(self, groups, first_day, last_day):
+        """Those of `groups` that run on any day from `first_day` to `last_day`."""
+        rows = self.filter(group__in=groups, first_day__lte=last_day, last_day__gte=first_day)
+        return rows.select_related("group").order_by("pk")
 
     def of_group(self, group):
         return self.filter(group=group)

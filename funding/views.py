@@ -105,9 +105,12 @@ def _without_organiser(groups):
 
 
 def _given_before(form):
-    """A warning for each budget that a group has for the same days: it may have been given with a wrong rate."""
-    same = Budget.objects.with_same_days(*map(form.cleaned_data.get, ("groups", "first_day", "last_day")))
-    return [f"{each.group} already has {each.amount} for these days, in “{each}”. This comes on top." for each in same]
+    """A warning for each budget that a group has for those days: it may have been given with a wrong rate."""
+    said = form.cleaned_data
+    return [
+        f"{each.group} already has {each.amount} for some of these days, in “{each}”. This comes on top."
+        for each in Budget.objects.overlapping(said["groups"], said["first_day"], said["last_day"])
+    ]
 
 
 def _budget_page(request, form, act, **page):

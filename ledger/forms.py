@@ -176,7 +176,8 @@ class InvoiceForm(SharesForm, forms.ModelForm):
     def clean_title(self):
         title = " ".join(self.cleaned_data["title"].split())
         fee = getattr(self.instance, "fee", None) if self.instance.pk and self.instance.is_fee else None
-        if fee and set(re.findall(r"\b20\d\d(?=[/–-])", title)) - {str(fee.year)}:  # or that year is collected twice
+        named = re.findall(r"(\d\d)/\d\d\b", title)
+        if fee and named and f"{fee.year % 100:02}" not in named:  # that year could be collected twice
             raise forms.ValidationError(
                 f"This is the {fee.school_year} fee. For another year, withdraw it and collect again"
             )

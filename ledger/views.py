@@ -296,8 +296,8 @@ def withdraw(request, invoice):
     """Withdraw one whose recharges aren't issued yet."""
     owed = "the shared invoice stays as it was issued" if invoice.corrects_id else "nobody owes anything for it"
     again = ADDED_ONCE if invoice.about and not invoice.corrects_id else "You can add it again"
-    if invoice.is_collected_fee and not invoice.corrects_id:
-        again = "You can collect it again under “Yearly fee”"
+    if invoice.is_collected_fee:
+        again = "You can collect it again under “Yearly fee”, until its school year is over"
     if invoice.group.is_closed and not invoice.corrects_id:
         again = NOT_AGAIN
     return form_page(

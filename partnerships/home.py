@@ -57,6 +57,6 @@ def _fees(user):
     year = years.year_of()
     schemes = FeeScheme.objects.where(user, may=Permission.PARTNERSHIP_LEAD).not_collected(year)
     for scheme in schemes.select_related("group").order_by("pk")[:AT_MOST]:
-        url = reverse("partnerships:collect_fee", kwargs={"slug": scheme.group.slug})
+        url = reverse("partnerships:collect_fee", kwargs={"slug": scheme.group.slug}) + f"?year={year}"
         text, group = f"Collect the {years.label(year)} fee", scheme.group
         yield ToDo(text, str(group), "Collect", url, about=group)

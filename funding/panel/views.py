@@ -128,11 +128,12 @@ def decide(request, asks):
             return names
         pence = actions.check_award(asks, seats_of(asks), outcome=said["outcome"], pence=pence, seen=said["seen"])
         rows = [("They asked for", pounds(asks.asked_pence)), ("You award", pounds(pence))]
-        return {"title": "Check the amount", "rows": rows} | (names or {})
+        return {"title": "Check the amount", "rows": rows} | (names or {}) | {"happens": [cannot_change]}
 
     right_to_disagree, decided = "can disagree once", f"{DECIDED} {IF_MISTAKEN}"
     if hasattr(asks, "disagreement"):
         right_to_disagree, decided = "can’t disagree again", DECIDED
+    cannot_change = f"You can’t change a yes or a no afterwards. The school {right_to_disagree}"
     return form_page(
         request,
         DecideForm(request.POST or None, request=asks),
@@ -140,7 +141,7 @@ def decide(request, asks):
         title=str(asks),
         lead=f"{asks.asks}.",
         refusal=decided if asks.decided_at else why_not_decided_by(request.user, asks),
-        happens=[f"You can’t change a yes or a no afterwards. The school {right_to_disagree}"],
+        happens=[cannot_change],
         check=check,
         button="Save the decision",
         done=lambda _: _what_was_decided(asks),
@@ -179,6 +180,7 @@ def declare(request, asks):
     seats = [seat for seat in seats_of(asks) if not seat.interest]
     if not request.user.has_perm(Permission.FUNDING_RUN, asks):
         seats = [seat for seat in seats if seat.member.person_id == request.user.pk]
+    happens = ["Any vote that they gave no longer counts", "You can’t undo this"]
 
     def check(form):
         """Choosing from a list can go wrong, and this can't be undone."""
@@ -186,7 +188,8 @@ def declare(request, asks):
         names = question_about(asks.budget.group, interest)
         if len(seats) == 1:
             return names
-        return {"title": f"{person} has an interest?", "rows": [("Why", interest)]} | (names or {})
+        page = {"title": "Check who has an interest", "rows": [("Who", person), ("Why", interest)]}
+        return page | (names or {}) | {"happens": happens}
 
     return form_page(
         request,
@@ -194,7 +197,7 @@ def declare(request, asks):
         lambda form: actions.declare(asks, **form.cleaned_data, by=request.user),
         title="Who has an interest?",
         lead=f"They take no part in deciding about “{asks}”.",
-        happens=["Any vote that they gave no longer counts", "You can’t undo this"],
+        happens=happens,
         refusal=""
         if seats and not asks.decided_at
         else "Only the people deciding it can declare an interest, and only before it’s decided.",

@@ -5,7 +5,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from clusters import history
-from common import constraints, dates, ordering
+from common import constraints, dates
 from common.wording import listed
 from funding.models import Budget, Round
 from funding.rounds import emails
@@ -25,7 +25,6 @@ def plan(rounds, *, by):
     days = listed([dates.near_day(each.meets_on) for each in rounds])
     history.record(f"planned when a panel meets: {days}", by=by, group=budget.group, about=budget)
     emails.planned(budget, days, by=by)
-    _bring_requests_forward(budget, by=by)
     return budget
 
 
@@ -43,19 +42,6 @@ def change(round, *, by):
     history.record(f"changed when a panel meets: {days}", by=by, group=round.budget.group, about=round.budget)
     if (round.panel_on, round.closes_on) != (before.panel_on, before.closes_on):
         emails.changed(round, before, days, by=by)
-    if round.is_open and not before.is_open:
-        _bring_requests_forward(round.budget, by=by)
-
-
-def _bring_requests_forward(budget, *, by):
-    """Requests go to the next panel that takes any. If an earlier one does now, those that wait move to it."""
-    first, *later = list(budget.rounds.open().for_listing()) or [None]
-    waiting = budget.requests.undecided().filter(round__in=later)
-    waiting.lock_all()
-    for request in waiting.for_guard():
-        request.round, request.position = first, ordering.LAST
-        request.save(update_fields=["round", "position"])
-        emails.brought_forward(request, by=by)
 
 
 @transaction.atomic

@@ -32,15 +32,6 @@ def changed(round, before, days, *, by):
     outbox.tell(f"Changed: a panel meets on {days}", to=to, about=budget, must_act=closes_earlier, day=day, by=by)
 
 
-def brought_forward(request, *, by):
-    """Its school: it also has less time to change it."""
-    panel = request.round
-    line = (
-        f"It now goes to the panel on {panel.day_in_words}. You can change it until {dates.near_day(panel.closes_on)}"
-    )
-    outbox.tell(line, to=who_asks(request), about=request, title=request.title_for_news, by=by)
-
-
 def removed(budget, day, *, by):
     """All the group's people."""
     line = f"The panel no longer meets on {dates.near_day(day)}"

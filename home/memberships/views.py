@@ -71,6 +71,7 @@ def take_out(request, membership):
             "The school’s earlier answers and meetings are kept",
             "Invitations that its people already have aren’t removed from their calendars",
             "The group’s organisers and the school’s people see this in their daily summary",
+            *members.not_signed_up([(member, members.leaders_of(member))]),
         ],
         button="Remove it",
         stops=True,

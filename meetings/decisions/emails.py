@@ -53,9 +53,9 @@ def what_you_missed(meeting, decisions, schools, *, own_day=None, by):
 
 def added(decision, schools, *, by):
     """Ask the people of `schools`, which weren't there, about a decision that the minutes lacked. The others read of it
-    in their summary."""
+    in their summary, even if they have stopped it: they may remember it differently."""
     line = f"{by} added this decision to the minutes of “{decision.meeting}”"
-    _ask("meetings/decisions/emails/added", decision, schools, line_for_others=line, by=by)
+    _ask("meetings/decisions/emails/added", decision, schools, line_for_others=line, must_act=True, by=by)
 
 
 def corrected(decision, before, schools, *, by):
@@ -64,7 +64,7 @@ def corrected(decision, before, schools, *, by):
     _ask("meetings/decisions/emails/corrected", decision, schools, line_for_others=line, before=before, by=by)
 
 
-def _ask(template, decision, schools, *, line_for_others, by, **context):
+def _ask(template, decision, schools, *, line_for_others, must_act=False, by, **context):
     meeting, invited = decision.meeting, invited_to(decision.meeting)
     asked = _schools_by_person(invited, schools)
     outbox.send(
@@ -79,7 +79,7 @@ def _ask(template, decision, schools, *, line_for_others, by, **context):
     )
     others = [person for person in invited.people if person not in asked]
     url = meeting.group.get_absolute_url() if meeting.group.is_closed else ""  # its schools can't open the decision
-    outbox.tell(line_for_others, to=others, about=decision, url=url, by=by)
+    outbox.tell(line_for_others, to=others, about=decision, url=url, must_act=must_act, by=by)
 
 
 def was_there(meeting, school, *, by):

@@ -41,7 +41,7 @@ def set_terms(authority, terms, *, seen=(), by):
     holidays = _holidays_ahead(authority)
     opposite = _line_about(changed_days(gone, new), authority)
     empties_a_year = {term.school_year for term in gone} - {term.school_year for term in terms}
-    undoes_a_slip = not empties_a_year and outbox.take_back(opposite, about=authority)  # nobody has heard of it yet
+    undoes_a_slip = outbox.take_back(opposite, about=authority) and not empties_a_year  # nobody has heard of it yet
     for term in gone:
         term.delete()
     for term in new:

@@ -9,6 +9,7 @@ from django.utils import timezone
 from clusters import history, members
 from clusters.models import Group, Succession
 from common import constraints, dates, editing
+from common.school_days import year_of
 from outbox import actions as outbox
 from partnerships.audits import emails
 from partnerships.audits.models import ENOUGH_ANSWERS, AuditAnswer, NeedsAudit, Ranking, Theme
@@ -55,16 +56,21 @@ def change(audit, *, closes_on, year, by):
         _record(f"changed the year of the audit of need to {audit.school_year}", audit, by=by)
         emails.year_changed(audit, by=by)
     if audit.closes_on != closes_on or audit.closed_at:
+        did = "moved the last day of the audit of need to" if audit.is_open else "opened the audit of need again, until"
         audit.closes_on, audit.reminded_at, audit.closed_at = closes_on, None, None
         audit.save()
-        _record(f"moved the last day of the audit of need to {dates.day(closes_on)}", audit, by=by)
+        _record(f"{did} {dates.day(closes_on)}", audit, by=by)
         emails.last_day_changed(audit, by=by)
 
 
 def can_change(audit):
-    """Whether `audit` is open or could open again. Once members have seen a result, a later answer could be worked out
-    from how it changes."""
-    return audit.is_open or audit.answers.count() < ENOUGH_ANSWERS
+    """Whether `audit` is open or could open again."""
+    return audit.is_open or can_reopen(audit, answers=audit.answers.count())
+
+
+def can_reopen(audit, *, answers):
+    """Not once members have seen a result: a later answer could be worked out from how it changes."""
+    return audit.year >= year_of() and answers < ENOUGH_ANSWERS
 
 
 @transaction.atomic
@@ -103,7 +109,8 @@ def remind(audit):
 def close(audit, *, by=None):
     """Close `audit` and tell the schools the result, once. Without `by` its time has run out."""
     Group.objects.lock_open(audit.group)
-    if NeedsAudit.objects.filter(pk=audit.pk, closed_at=None).update(closed_at=timezone.now()):
+    closing = NeedsAudit.objects.all() if by else NeedsAudit.objects.run_out()  # it may have just got more time
+    if closing.filter(pk=audit.pk, closed_at=None).update(closed_at=timezone.now()):
         _record(f"closed the audit of need for {audit.school_year}", audit, by=by)
         emails.result(audit, by=by)
 

@@ -20,7 +20,8 @@ class WhenForm(forms.Form):
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields["year"].choices = years.choices()
+        own = self.initial.get("year")  # it may have passed
+        self.fields["year"].choices = dict(years.choices()) | ({own: years.label(own)} if own else {})
 
 
 class AuditForm(WhenForm, forms.ModelForm):

@@ -40,7 +40,7 @@ def audit(request, audit):
         "answers": answers.values(),
         "answered": f"{len(answers)} of {in_number(asked)}",
         "is_hidden": is_hidden,
-        "has_too_few": len(answers) < ENOUGH_ANSWERS,
+        "can_reopen": actions.can_reopen(audit, answers=len(answers)),
         "themes": themes,
         "points": [(theme, theme.points, theme.points) for theme in themes],
     }

@@ -124,12 +124,12 @@ def _awaited_academies(closed):
     return list(dict.fromkeys(link.successor for link in links.for_listing() if not link.successor.is_closed))
 
 
-def not_charged(fee):
-    """The members that have joined since `fee` was collected and have no share in it, even under an old name. Leaves
-    out those that go before its year begins."""
-    later = fee.group.memberships.current().filter(starts_on__gte=timezone.localdate(fee.collected_at))
-    staying = later.exclude(ends_on__lte=date(fee.year, 9, 1)).with_members()
-    joined = [each.school for each in staying if fee.applies_to(each.school)]
+def not_charged(fee, memberships):
+    """The members, of the partnership's `memberships`, that have joined since `fee` was collected and have no share in
+    it, even under an old name. Leaves out those that go before its year begins."""
+    collected_on = timezone.localdate(fee.collected_at)
+    later = [each for each in memberships if collected_on <= each.starts_on and not (each.is_to_come or each.is_over)]
+    joined = [each.school for each in later if _stays_for(fee, each) and fee.applies_to(each.school)]
     if not joined:
         return []
     charged = set(Share.objects.with_corrections(fee.invoice).values_list("school", flat=True))
@@ -138,12 +138,17 @@ def not_charged(fee):
     return [each for each in joined if each.pk not in charged]
 
 
-def gone_by_its_year(fee):
-    """The members that pay something of `fee`, and will have left when its year begins."""
-    staying = fee.group.memberships.not_ended().exclude(ends_on__lte=date(fee.year, 9, 1))
-    staying = set(staying.values_list("school", flat=True))
-    staying |= Succession.objects.former_schools(staying).keys()  # an academy stays under another name
-    return [school for school, share in shares_now(fee.invoice).items() if share.net_pence and school.pk not in staying]
+def gone_by_its_year(fee, memberships):
+    """The members, of the partnership's `memberships`, that pay something of `fee` and will have left when its year
+    begins. Not those that close: an academy may stay under another name."""
+    staying = {each.school for each in memberships if _stays_for(fee, each) or each.ended_with_school}
+    if not (gone := {each.school for each in memberships} - staying):
+        return []
+    return [school for school, share in shares_now(fee.invoice).items() if share.net_pence and school in gone]
+
+
+def _stays_for(fee, membership):
+    return not membership.ends_on or membership.ends_on > date(fee.year, 9, 1)
 
 
 def years_to_collect(partnership):

@@ -25,14 +25,15 @@ def fee(request, partnership):
     scheme, fees = FeeScheme.objects.of_partnership(partnership), list(partnership.fees.for_listing().with_totals())
     with_status(fee.invoice for fee in fees)
     running = [fee for fee in fees if fee.year >= year_of() and fee.total_pence and not fee.is_cancelled]
-    uncharged = [(fee, listed(map(str, joined))) for fee in running if (joined := actions.not_charged(fee))]
-    ahead = [fee for fee in running if fee.year > year_of()]
+    memberships = list(partnership.memberships.with_members()) if running else []
+    uncharged = [(fee, actions.not_charged(fee, memberships)) for fee in running]
+    leaving = [(fee, actions.gone_by_its_year(fee, memberships)) for fee in running if fee.year > year_of()]
     context = {
         "partnership": partnership,
         "scheme": scheme,
         "fees": fees,
-        "uncharged": uncharged,
-        "leaving": [(fee, listed(map(str, gone))) for fee in ahead if (gone := actions.gone_by_its_year(fee))],
+        "uncharged": [(fee, listed(map(str, those))) for fee, those in uncharged if those],
+        "leaving": [(fee, listed(map(str, those))) for fee, those in leaving if those],
         "at_old_rates": [fee for fee in running if scheme and not fee.invoice.is_issued and fee.rates != scheme.rates],
     }
     return render(request, "partnerships/fees/detail.html", context)
@@ -61,7 +62,7 @@ def fee_scheme(request, partnership):
 
 @requires(Permission.PARTNERSHIP_SET_FEE, on=Partnership)
 def collect_fee(request, partnership):
-    """Collect a year's fee, after a page that says what each member pays and who is told."""
+    """Collect a year's fee, after a page that says what each member pays and who is told. ?year= says which."""
 
     def collect(form):
         actions.collect(partnership, **form.cleaned_data, by=request.user)
@@ -73,7 +74,7 @@ def collect_fee(request, partnership):
         request,
         CollectForm(
             request.POST or None,
-            initial={"year": usual},
+            initial={"year": request.GET.get("year", usual)},
             years=to_collect,
             decisions=Decision.objects.recent_for(request.user, partnership),
         ),

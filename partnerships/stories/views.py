@@ -12,7 +12,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.guards import not_found, public
 from common.pages import HAS_CHANGED, form_page, press
-from common.pagination import id_in, newest_first
+from common.pagination import newest_first
 from documents.views import download
 from partnerships.stories import actions
 from partnerships.stories.forms import NewStoryForm, PictureForm, StoryForm
@@ -55,9 +55,6 @@ def story(request, story):
         "story": story,
         "may_change": is_member and user.has_perm(Permission.STORY_CHANGE, story),
         "may_withdraw": user.has_perm(Permission.STORY_WITHDRAW, story),
-        "may_share_again": story.withdrawn_at
-        and story.shared_by == user
-        and user.has_perm(Permission.STORY_SHARE, story),
         "is_member": is_member,
         "tried": tried,
         "own": [(school, school in tried) for school in own if school != story.school],
@@ -91,11 +88,7 @@ def try_story(request, story):
 
 @requires(Permission.STORY_SHARE, on=Group, may_see=Permission.PARTNERSHIP_VIEW)
 def share_story(request, group):
-    """The form starts from the words of one's own earlier story ?again=."""
     story = Story(group=group, shared_by=request.user)
-    if "again" in request.GET:
-        earlier = get_object_or_404(group.stories, pk=id_in(request.GET["again"]), shared_by=request.user)
-        story.kind, story.title, story.text = earlier.kind, earlier.title, earlier.text
     schools = members.member_schools_of(request.user, group)
 
     def share(form):
@@ -146,8 +139,10 @@ def withdraw_story(request, story):
         happens=[
             "Only the person who shared it and the leaders of its school and the group can still read it",
             *(["Its picture is deleted"] if hasattr(story, "picture") else []),
-            "You can’t put it back, but whoever shared it can share it again",
-            "Nobody gets an email" if story.shared_by == request.user else "We’ll tell them, unless they’ve left",
+            "You can’t put it back, but you can share it again",
+            "Nobody gets an email"
+            if story.shared_by == request.user
+            else "We’ll tell whoever shared it, unless they’ve left",
         ],
         button="Withdraw it",
         stops=True,

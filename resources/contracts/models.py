@@ -250,13 +250,13 @@ class Contract(Dated, models.Model):
         """From when one of `schools` that joins today probably pays; None if that depends on which. In the month after
         the contract was recorded, schools answer the invitation for all of its year, unless they opened or came into
         the group later. Needs the members."""
-        today = timezone.localdate()
-        is_recent = today - LATE <= timezone.localdate(self.recorded_at)
-        if not is_recent or any(member.school in schools for member in self.members.all()):
+        today, recorded_on = timezone.localdate(), timezone.localdate(self.recorded_at)
+        if recorded_on < today - LATE or any(member.school in schools for member in self.members.all()):
             return max(today, self.starts_on)
         since = dict(self.group.memberships.current().values_list("school", "starts_on"))
-        # The first memberships may only say when the group began to use the portal.
-        came_later = {school: day for school, day in since.items() if day > min(since.values())}
+        # Memberships of its first month may only say when the group began to use the portal.
+        all_in_on = min(min(since.values(), default=today) + LATE, recorded_on)
+        came_later = {school: day for school, day in since.items() if day > all_in_on}
         year_began = self.year_of(today)[0]
         days = {max(filter(None, [year_began, each.opened_on, came_later.get(each.pk)])) for each in schools}
         return days.pop() if len(days) == 1 else None

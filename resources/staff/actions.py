@@ -66,11 +66,11 @@ def change_price(shared, *, rate_pence, vat_percent, by):
 
 @transaction.atomic
 def change_last_day(shared, *, last_day, by):
-    """Correct until when someone is shared. Schools that were asked must be asked again. Raises ValidationError once
-    one has agreed."""
+    """Correct until when someone is shared. Schools that were asked must be asked again. Raises ValidationError if
+    `why_last_day_stays` says so."""
     shared = SharedPerson.objects.locked(shared)
-    if shared.has_agreed_price():
-        raise ValidationError(LAST_DAY_IS_AGREED)
+    if refusal := why_last_day_stays(shared):
+        raise ValidationError(refusal)
     if last_day == shared.last_day:
         return
     times = WeeklyTime.objects.filter(shared=shared)
@@ -83,6 +83,13 @@ def change_last_day(shared, *, last_day, by):
     times.filter(ends_on__gte=min(before, shared.ends_on)).update(ends_on=shared.ends_on)
     _take_back_questions(shared)
     _record("changed the last day of sharing someone", shared, shared.employer, by=by)
+
+
+def why_last_day_stays(shared):
+    """Why the last day of `shared` can't be changed; empty if it can."""
+    if shared.is_over:
+        return "This has ended."
+    return LAST_DAY_IS_AGREED if shared.has_agreed_price() else ""
 
 
 def _take_back_questions(shared):
@@ -320,9 +327,10 @@ def be_away(absence, *, by):
 
 def lost_for_good(absence):
     """The Visits that the employer calls off with `absence` and couldn't bring back, because they are over."""
-    if absence.school_id != absence.shared.employer_id or absence.shared.is_free:
+    shared = absence.shared
+    if absence.school_id != shared.employer_id or shared.is_free or absence.starts_on < shared.charged_until:
         return []
-    found = visits(absence.shared, absence.starts_on, min(absence.last_day, timezone.localdate()))
+    found = visits(shared, absence.starts_on, min(absence.last_day, timezone.localdate()))
     return [visit for visit in found if visit.takes_place and visit.ends_at <= timezone.now()]
 
 

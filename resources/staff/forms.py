@@ -158,13 +158,13 @@ class WeeklyTimeForm(forms.ModelForm):
         self.fields["place"].empty_label = "Choose a school"
         self.fields["weeks"].help_text = f"The first is the week of {dates.short_day(shared.starts_on)}"
         self.initial["starts_on"] = first = max(shared.starts_on, timezone.localdate())
-        if ending := [time for time in shared.times if first < time.ends_on < shared.ends_on]:
-            self._follow(max(ending, key=lambda time: time.ends_on))
+        if any(first < time.ends_on < shared.ends_on for time in shared.times):
+            self._ask_first_day()
 
-    def _follow(self, ending):
-        """A new time mostly takes the place of one that is `ending`. Beside it, the school would pay for both."""
-        self.initial["starts_on"] = ending.ends_on
-        self.fields["starts_on"].help_text = f"The last day of “{ending}” is {dates.day(ending.last_day)}"
+    def _ask_first_day(self):
+        """A new time may take the place of one that is ending. From today, the school would pay for both."""
+        self.initial["starts_on"] = None
+        self.fields["starts_on"].help_text = "If it replaces a time above that is ending, enter the day after that"
         usual = "weekday", Row("starts", "ends"), "schools"
         self.helper = FormLayout(*usual, "starts_on", Details("More choices", "place", "weeks"))
 

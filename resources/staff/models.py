@@ -277,6 +277,9 @@ class SharingSchoolQuerySet(ScopedQuerySet):
         times = Prefetch("times", WeeklyTime.objects.select_related("place").order_by("weekday", "starts", "starts_on"))
         return self.select_related("school", "agreed_by").prefetch_related(times).order_by("school__name", "pk")
 
+    def agreed(self):
+        return self.filter(agreed_at__isnull=False)
+
     def to_answer(self, schools):
         """Questions that wait for one of `schools`, the first to begin first."""
         asked = self.filter(school__in=schools, asked_at__isnull=False, agreed_at=None, declined_at=None)

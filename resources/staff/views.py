@@ -99,7 +99,7 @@ def shared_person(request, shared):
         "led": led,
         "runs": runs,
         "takes_part": runs or any(each.agreed_at for each in own),
-        "may_change_last_day": runs and not shared.is_over and not shared.has_agreed_price(),
+        "may_change_last_day": runs and not actions.why_last_day_stays(shared),
     }
     return render(request, "resources/staff/detail.html", context)
 
@@ -148,7 +148,7 @@ def change_last_day(request, shared):
         lambda form: actions.change_last_day(shared, last_day=form.cleaned_data["last_day"], by=request.user),
         title=f"Change the last day for {shared.name}",
         happens=[ASK_AGAIN],
-        refusal=actions.LAST_DAY_IS_AGREED if shared.has_agreed_price() else "",
+        refusal=actions.why_last_day_stays(shared),
         back=shared,
     )
 
@@ -294,32 +294,38 @@ def end_weekly_time(request, time):
     def end(last_day):
         actions.end(shared, [time], last_day=last_day, by=request.user)
 
-    deleted = "If no school has agreed to it, or it hasn’t begun by then, it’s deleted straight away"
-    return _end_page(request, time, end, title=f"End {time}", deleted=deleted, done="Saved.", back=shared)
+    is_agreed = time.schools.agreed().exists()
+    deleted = "If it hasn’t begun by then, it’s deleted straight away"
+    return _end_page(request, time, end, is_agreed=is_agreed, deleted=deleted, title=f"End {time}", back=shared)
 
 
 @requires(Permission.STAFF_RUN, on=SharedPerson)
 def stop_sharing(request, shared):
     """End the whole timetable."""
     is_in_group = request.user.has_perm(Permission.STAFF_SHARE, shared.group)
-    back = reverse("resources:shared_staff", args=[shared.group.slug]) if is_in_group else "home"
     return _end_page(
         request,
         shared,
         lambda last_day: actions.stop(shared, last_day=last_day, by=request.user),
+        is_agreed=any(each.agreed_at for each in shared.schools.all()),
+        deleted="Times that aren’t agreed, or haven’t begun by then, are deleted straight away",
         title=f"Stop sharing {shared.name}",
-        deleted="Times that no school has agreed to are deleted straight away. If none is left, so is everything else",
         done=lambda is_kept: "Saved." if is_kept else f"We’ve deleted the price and timetable of {shared.name}.",
-        back=back,
+        back=reverse("resources:shared_staff", args=[shared.group.slug]) if is_in_group else "home",
     )
 
 
-def _end_page(request, ending, act, *, deleted, **page):
+def _end_page(request, ending, act, *, is_agreed, deleted, **page):
+    """What no school has agreed to is deleted, so no last day is asked for."""
+    told = "Schools that agreed get an email, and pay nothing for later days"
     return form_page(
         request,
-        LastDayForm(request.POST or None, latest=ending.last_day),
-        lambda form: act(form.cleaned_data["last_day"]),
-        happens=["Schools that agreed get an email, and pay nothing for later days", deleted, "You can’t undo this"],
+        LastDayForm(request.POST or None, latest=ending.last_day) if is_agreed else None,
+        lambda form: act(form.cleaned_data["last_day"] if is_agreed else timezone.localdate()),
+        happens=[
+            *([told, deleted] if is_agreed else ["No school has agreed yet, so it’s deleted"]),
+            "You can’t undo this",
+        ],
         button="End it",
         stops=True,
         refusal="This has ended." if ending.is_over else "",

@@ -8,7 +8,6 @@ from django.utils import timezone
 from funding.models import Budget, FundingRequest, Round, Vote
 from funding.requests import actions as requests
 from funding.results import actions as results
-from funding.rounds import actions as rounds
 from tests.pages import day_in, pages_in, press, words
 from tests.present import in_days
 
@@ -58,23 +57,13 @@ def test_whoever_pays_learns_that_an_award_is_decided_again(cast, money, chair, 
     assert "asked for this to be decided again" in news_to(cast.organiser)[-1]
 
 
-def test_a_late_request_goes_to_the_panel_whose_deadline_is_extended(cast, money, chair, news_to):
+def test_a_request_names_its_own_panel_though_an_earlier_one_opens_again(cast, money, sign_in):
     close(money.round)
-    later = Round.objects.create(budget=money.budget, closes_on=in_days(90), panel_on=in_days(100))
-    assert money.request().round == later
+    Round.objects.create(budget=money.budget, closes_on=in_days(90), panel_on=in_days(100))
+    asks = money.request()
+    Round.objects.filter(pk=money.round.pk).update(closes_on=in_days(3))
 
-    fill_in(chair, "change_round", money.round, **day_in("closes_on", in_days(3)))
-
-    assert FundingRequest.objects.get().round == money.round
-    assert any("It now goes to the panel on Monday 1 February" in line for line in news_to(cast.member))
-
-
-def test_a_later_panel_leaves_requests_where_they_are(cast, money):
-    money.request()
-
-    rounds.plan([Round(budget=money.budget, closes_on=in_days(90), panel_on=in_days(100))], by=cast.organiser)
-
-    assert FundingRequest.objects.get().round == money.round
+    assert "The panel meets on Wednesday 21 April" in words(sign_in(cast.member).get(page("write", asks)))
 
 
 def test_a_panel_is_not_moved_into_last_year(money, chair):
@@ -87,13 +76,15 @@ def test_a_panel_is_not_moved_into_last_year(money, chair):
     assert "must be today or later" in words(refused)
 
 
-def test_an_interest_names_its_person_first_and_tells_them(cast, money, chair, news_to):
+@pytest.mark.parametrize("interest", ["A relative teaches there", "Her sister Sarah is the therapist"])
+def test_an_interest_names_its_person_first_and_tells_them(cast, money, chair, news_to, interest):
     money.sits(cast.organiser, cast.brook_lane)
     money.sits(cast.third, cast.ferndale)
 
-    checked = fill_in(chair, "declare", money.request(), person=cast.third.pk, interest="A relative teaches there")
+    checked = fill_in(chair, "declare", money.request(), person=cast.third.pk, interest=interest)
 
-    assert f"{cast.third} has an interest?" in words(checked)
+    assert f"Who {cast.third}" in words(checked)
+    assert "You can’t undo this" in words(checked)
     assert not Vote.objects.exists()
     press(chair, checked, "save")
     assert "recorded that you have an interest" in news_to(cast.third)[-1]
@@ -123,4 +114,4 @@ def test_giving_money_again_for_the_same_days_warns(cast, money, sign_in):
 
     checked = fill_in(sign_in(cast.officer), "give", cast.ashworth, groups=cast.cluster.pk, per_school="500", **days)
 
-    assert "already has £10,000.00 for these days" in words(checked)
+    assert "already has £10,000.00 for some of these days" in words(checked)

@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from clusters.actions import put_in
 from clusters.models import Grant
 from clusters.permissions.table import Job
 from clusters.tasks import relink_news_of_leavers
@@ -145,6 +146,8 @@ def test_the_people_of_a_school_that_is_removed_hear_of_it(cast, sign_in, news_t
     press(client, client.get(reverse("take_out", args=[membership.pk])))
 
     assert f"took {cast.moss_bank} out of {cast.cluster}" in news_to(cast.member)[-1]
+    put_in(cast.cluster, [cast.moss_bank], starts_on=NOW.date(), by=cast.officer)
+    assert not any("out of" in line for line in news_to(cast.member))
 
 
 @pytest.mark.parametrize("reads_papers", [False, True])

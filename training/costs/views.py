@@ -62,8 +62,8 @@ def _of_no_school(course, is_booked):
     places = course.places.held() if is_booked else course.places.held().attended()
     if not (number := places.count() - places.of_schools().count()):
         return []
-    of_none = f"{count(number, 'place counts', 'places count')} for no school, such as of people without an account"
-    return [f"{of_none}. If they work at one of your schools, change the shares after you save."]
+    who = f"{count(number, 'person isn’t', 'people aren’t')} counted for any school"
+    return [f"{who}. If they work at one of yours but have no account, change the shares after you save."]
 
 
 def _may_still_change(course):

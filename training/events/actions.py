@@ -87,7 +87,7 @@ def change(event, items, *, seen, by):
     if is_published and before.is_over:
         raise ValidationError("This event is over, so it can no longer be changed.")
     if is_published and before.has_begun and before.starts_at != session.starts_at:
-        raise ValidationError("This event has begun, so it can’t be moved. Cancel it, and plan another.")
+        raise ValidationError("This event has begun, so it can’t be moved.")
     taken = session.places.count()
     if course.maximum < taken:
         raise ValidationError({"maximum": f"{taken} people already have a place. Enter {taken} or more."})
@@ -101,6 +101,7 @@ def change(event, items, *, seen, by):
     if event.is_public and not stored.is_public:
         _record(f"made “{course}” public", course, by=by)
     if has_new_day := dates.in_london(before.starts_at).date() != event.day:
+        session.places.walked_in().delete()
         session.places.update(attendance="", marked_at=None, marked_by=None)
     # Whoever has other training at the new time keeps the place, but not their name on it: see `tickets`.
     elsewhere = Place.objects.during(session).exclude(session=session).filter(person__isnull=False)
@@ -173,9 +174,12 @@ def _name_again(event, *, but):
 def _count_for_schools(event):
     """Let the places of those who booked as members of the public count for their schools, once these are invited."""
     for ticket in event.tickets.filter(user__isnull=False, place__isnull=False, place__school=None).select_related(
-        "user"
+        "user", "place"
     ):
-        Place.objects.filter(pk=ticket.place_id).update(school=event.school_of(ticket.user))
+        if school := event.school_of(ticket.user):
+            Place.objects.filter(pk=ticket.place_id).update(school=school)
+            ticket.place.school = school
+            tickets.count_changed(ticket.place, event)
 
 
 def _fit(course, session):

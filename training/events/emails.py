@@ -19,13 +19,13 @@ def published(event, groups=None, *, by):
 def changed(event, before, *, has_new_day, by):
     """Invite those whom `event` wasn't for `before`. If it `has_new_day`, also the others who haven't booked. Returns
     whether anyone is."""
-    to = _without_ticket(event)
+    if not has_new_day and before.jobs == event.jobs:
+        return False
+    to, earlier = _without_ticket(event), before.invited().order_by().values("pk")
     if has_new_day:
         Email.objects.about(event.course).filter(template=INVITATION).withdraw()
-        return _invite(event, to, has_new_day=True, by=by)
-    if before.jobs == event.jobs:
-        return False
-    return _invite(event, to.exclude(pk__in=before.invited().order_by().values("pk")), by=by)
+    again = has_new_day and _invite(event, to.filter(pk__in=earlier), has_new_day=True, is_after_change=True, by=by)
+    return _invite(event, to.exclude(pk__in=earlier), is_after_change=True, by=by) or again
 
 
 def cancelled(event, *, reason, by):

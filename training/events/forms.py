@@ -192,6 +192,8 @@ class EventForm(HoursMixin, forms.ModelForm):
                 self.add_error("date", "The event must start in the future")
             elif end <= start:
                 self.add_error("end", "The event must end after it starts")
+            elif session.ends_at <= timezone.now():
+                self.add_error("end", "That time has passed. Enter a later one")
             elif late := [item for item in cleaned.get("programme") or [] if item.at > end]:
                 self.add_error("programme", f"“{late[0].title}” starts after the event has ended. Check its time")
         if not cleaned.get("room") and not cleaned.get("join_link"):

@@ -33,7 +33,7 @@ from training.tickets import actions as tickets
 from training.tickets.forms import GuestForm, TicketForm
 
 CONFIRM = "We’ve sent you an email. Your booking counts once you’ve confirmed it there."
-INVITED_AGAIN = "People it’s for get an invitation if they haven’t had one, or if the date changes."
+INVITED_AGAIN = "If you add jobs, those people are invited. If the date changes, everyone invited is told."
 
 
 def _open_to(user, pk):

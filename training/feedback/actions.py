@@ -32,7 +32,10 @@ def answer(place, **said):
 def _ask(template, session):
     """Those who are recorded as attended; where nobody is, everyone who had a place. Not those who have left."""
     places = session.places.held().select_related("person", "ticket__user", "course")
-    came = places.attended() or places.exclude(attendance=Place.Attendance.ABSENT)
+    attended = places.attended()
+    if hasattr(session, "event"):  # recording a walk-in doesn't mean that those who booked were checked in
+        attended = attended.exclude(person=None, ticket=None)
+    came = attended or places.exclude(attendance=Place.Attendance.ABSENT)
     posts = Post.objects.accepted().filter(user=OuterRef("person"))
     has_left = Exists(posts) & ~Exists(posts.not_ended())
     for place in came.exclude(has_left):

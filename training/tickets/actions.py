@@ -13,13 +13,13 @@ from accounts.models import User
 from clusters import history
 from clusters.permissions.table import Permission
 from common import constraints
+from common.wording import comparable
 from training.costs.actions import ATTENDED, BOOKED
 from training.models import Choice, Course, Place, Ticket
 from training.tickets import emails
 
 OWN_TICKET = "You can’t check yourself in. Ask someone else who organises the event."
 NOT_UNDER_WAY = "You can pass on a place once the event has begun, and until it ends."
-IS_FULL = "Every place is taken. If they came instead of a colleague, check that colleague in."
 
 
 @transaction.atomic
@@ -103,7 +103,7 @@ def cancel(ticket, *, is_removed=False):
     ticket.delete()
     if ticket.place:
         ticket.place.delete()
-        _count_changed(ticket.place, event)
+        count_changed(ticket.place, event)
     fill(event)
 
 
@@ -111,8 +111,11 @@ def cancel(ticket, *, is_removed=False):
 def remove(ticket, *, by):
     """`cancel` someone else's ticket. The group's history says who did that, but not whose it was."""
     cancel(ticket, is_removed=True)
-    course = ticket.event.course
-    history.record(f"removed someone’s booking for “{course}”", by=by, group=course.group, about=course)
+    _record("removed someone’s booking for", ticket.event.course, by=by)
+
+
+def _record(what, course, *, by):
+    history.record(f"{what} “{course}”", by=by, group=course.group, about=course)
 
 
 @transaction.atomic
@@ -135,26 +138,38 @@ def check_in(ticket, *, has_come, by):
     marked = (Place.Attendance.ATTENDED, timezone.now(), by) if has_come else ("", None, None)
     said = dict(zip(("attendance", "marked_at", "marked_by"), marked, strict=True))
     Place.objects.filter(pk=ticket.place_id).update(**said)
-    emails.places_changed(ticket.event.course, split=ATTENDED)
+    if ticket.place.school_id:
+        emails.places_changed(ticket.event.course, split=ATTENDED)
 
 
 @transaction.atomic
 def add_walk_in(event, *, name, school, by):
-    """From the day on, record that someone of `school` came without booking. Raises ValidationError before the day,
-    once the event is cancelled, and if it's full."""
+    """From the day on, record that someone of `school` came without booking. If the event is full it gets one more
+    place, because they are there. Raises ValidationError if `why_no_walk_in` says so, and for someone who has a
+    place."""
     course = event.course = Course.objects.locked(event.course)
     if refusal := why_no_walk_in(event):
         raise ValidationError(refusal)
     if same := event.session.places.filter(typed_name=name, school=school).first():
         return same  # a second press
+    if comparable(name) == comparable(str(by)):
+        raise ValidationError({"name": OWN_TICKET})
+    if any(
+        comparable(name) == comparable(str(each)) and each.place.school == school for each in event.tickets.by_name()
+    ):
+        raise ValidationError({"name": f"{name} has booked. Go back, and check them in on the list"})
     if event.session.places.count() >= course.maximum:
-        raise ValidationError(IS_FULL)
+        course.maximum = course.places_per_school = event.session.capacity = course.maximum + 1
+        course.version += 1
+        course.save()
+        event.session.save(update_fields=["capacity"])
     now = timezone.now()
     came = {"attendance": Place.Attendance.ATTENDED, "marked_at": now, "marked_by": by}
     place = Place.objects.create(
         course=course, session=event.session, school=school, typed_name=name, asked_by=by, reserved_at=now, **came
     )
-    _count_changed(place, event)
+    count_changed(place, event)
+    _record("added someone who came without booking to", course, by=by)
     return place
 
 
@@ -166,16 +181,16 @@ def why_no_walk_in(event):
 
 
 @transaction.atomic
-def remove_walk_in(event, place):
+def remove_walk_in(event, place, *, by):
     """Take back what `add_walk_in` recorded."""
     Course.objects.locked(event.course)
     if event.session.places.walked_in().filter(pk=place.pk).delete()[0]:
-        _count_changed(place, event)
-        if not event.why_closed:
-            fill(event)
+        count_changed(place, event)
+        _record("removed someone who came without booking from", event.course, by=by)
+        fill(event)
 
 
-def _count_changed(place, event):
+def count_changed(place, event):
     """`place` has come or gone, so a cost that is shared already may be split wrongly."""
     if place.school_id:
         emails.places_changed(event.course, split=BOOKED)
@@ -201,6 +216,8 @@ def let_in(ticket, *, instead_of, by):
     place.delete()
     ticket.place = _place_for(ticket, event)
     ticket.save()
+    if place.school_id != ticket.place.school_id:
+        emails.places_changed(event.course, split=BOOKED)
     check_in(ticket, has_come=True, by=by)
     fill(event, but=ticket)
     emails.place_passed_on(absent)
@@ -216,14 +233,15 @@ def turn_away(event):
 
 
 def fill(event, *, but=None):
-    """Give what is free to those who wait, the first first, and tell them, `but` whoever is told anyway. In the
-    caller's transaction, with the course locked."""
-    left = event.course.maximum - event.session.places.count()
+    """Give what is free to those who wait, the first first, and tell them, `but` whoever is told anyway. Once the
+    event has begun nobody moves up for a place: they may be at home. In the caller's transaction, with the course
+    locked."""
+    left = 0 if event.session.has_begun else event.course.maximum - event.session.places.count()
     moved_up = dict.fromkeys(islice((each for each in event.tickets.waiting() if is_for(event, each)), max(left, 0)))
     for ticket in moved_up:
         ticket.place = _place_for(ticket, event)
         ticket.save()
-        _count_changed(ticket.place, event)
+        count_changed(ticket.place, event)
     waiting = Choice.objects.filter(item__event=event, is_waiting=True, ticket__place__isnull=False)
     waiting = list(waiting.select_related("ticket__user").order_by("pk"))
     items = {item.pk: item for item in event.items.with_taken()} if waiting else {}

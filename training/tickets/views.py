@@ -117,7 +117,7 @@ def guests(request, event):
     everyone, may_add = event.tickets.by_name(), not actions.why_no_walk_in(event)
     walked_in = event.session.places.walked_in() if may_add else []
     if place := _numbered(request.POST.get("remove"), walked_in):
-        press(request, lambda: actions.remove_walk_in(event, place))
+        press(request, lambda: actions.remove_walk_in(event, place, by=request.user))
         return redirect(request.get_full_path())
     pressed = request.POST.get("come") or request.POST.get("undo")
     ticket = _numbered(pressed, everyone)
@@ -153,7 +153,7 @@ def remove_guest(request, event):
         return answered_before(request) or redirect(back)
     if ticket.place:
         happens = ["They’ll get an email saying their place is cancelled"]
-        first = event.tickets.waiting().first()
+        first = next((each for each in event.tickets.waiting() if actions.is_for(event, each)), None)
         happens.append(f"{first} gets it at once. You can’t undo this" if first else "Someone else can have it")
     else:
         happens = ["They’ll get an email saying they’re no longer on the waiting list"]

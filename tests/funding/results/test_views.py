@@ -173,7 +173,7 @@ def test_giving_money_names_the_cluster_that_has_it_already(cast, money, sign_in
 
     shown = press(client, client.get(reverse("funding:give", args=[cast.ashworth.code])), **typed)
 
-    assert "this name in North cluster. To correct its amount" in words(shown)
+    assert "Untick North cluster" in words(shown)
 
 
 @pytest.mark.parametrize(("given", "missing"), [("before", "after"), ("after", "before")])

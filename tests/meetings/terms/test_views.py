@@ -78,7 +78,8 @@ def test_a_year_that_is_emptied_while_another_comes_back_is_told_of(cast, news_t
 
     actions.set_terms(cast.ashworth, [Term(**following)], seen=saved[:1], by=cast.officer)
 
-    assert len(news_to(cast.member)) == 2
+    (line,) = news_to(cast.member)
+    assert "2027" not in line
 
 
 def test_nobody_hears_of_a_slip_that_is_put_right_before_the_summary(cast, news_to):

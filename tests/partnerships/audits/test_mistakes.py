@@ -40,3 +40,16 @@ def test_the_year_of_another_audit_is_refused(audit, open_audit, lead, page):
     open_audit(year=2026)
 
     assert "already an audit of need" in text(press(lead, lead.get(page("change_audit", audit)), year=2026))
+
+
+def test_the_task_leaves_an_audit_that_has_just_got_more_time(cast, audit, run_out):
+    fetched = run_out(audit)
+    actions.change(audit, closes_on=in_days(10), year=2027, by=cast.lead)
+
+    actions.close(fetched)
+
+    assert NeedsAudit.objects.get().is_open
+
+
+def test_an_audit_of_a_year_that_is_over_stays_closed(cast, open_audit, run_out):
+    assert not actions.can_change(run_out(open_audit(year=2025)))

@@ -148,7 +148,7 @@ def test_rates_are_said_in_words(rates, words):
 
 def test_the_home_page_of_the_lead_shows_a_fee_that_is_not_collected(cast, partnership, collect):
     year = years.year_of()
-    url = reverse("partnerships:collect_fee", args=[partnership.slug])
+    url = reverse("partnerships:collect_fee", args=[partnership.slug]) + f"?year={year}"
     waits = ToDo(f"Collect the {years.label(year)} fee", "Learning partnership", "Collect", url, about=partnership)
     assert [home.waiting_for(person) for person in (cast.lead, cast.member, cast.outsider)] == [[waits], [], []]
 

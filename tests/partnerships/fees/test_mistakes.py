@@ -5,8 +5,10 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
+from partnerships import home
 from partnerships.actions import add_schools
-from tests.pages import press, words
+from tests import factories
+from tests.pages import press, queries, words
 from tests.present import in_days, now
 
 __all__ = ["now"]
@@ -50,3 +52,19 @@ def test_a_member_that_leaves_before_the_year_that_it_is_charged_for_is_named(ca
     cast.partnership.memberships.filter(school=cast.moss_bank).update(ends_on=date(2027, 9, 1))
 
     assert f"are charged for it: {cast.moss_bank}." in words(lead.get(page("fee")))
+
+
+def test_the_to_do_leads_to_the_year_that_it_names(cast, scheme, sign_in, now):
+    now.move_to("2027-06-07T09:00Z")
+    lead, (to_do,) = sign_in(cast.lead), home.waiting_for(cast.lead)
+
+    assert "Check the 2026/27 fee" in words(press(lead, lead.get(to_do.url)))
+
+
+def test_the_page_with_all_its_tips_takes_few_queries(cast, collect, lead, page):
+    collect()
+    collect(year=2027)
+    factories.membership(cast.partnership, cast.ferndale, starts_on=in_days(0))
+    cast.partnership.memberships.filter(school=cast.moss_bank).update(ends_on=date(2027, 9, 1))
+
+    assert queries(lead, page("fee")) <= 12

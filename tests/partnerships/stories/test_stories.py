@@ -8,7 +8,7 @@ from outbox import actions as outbox
 from partnerships.models import Story
 from partnerships.stories import actions
 from tests.leaving import school_leaves
-from tests.pages import follow, pages_in, press, queries, send, text
+from tests.pages import pages_in, queries, send, text
 from tests.together import at_once
 
 page = pages_in("partnerships")
@@ -169,12 +169,7 @@ def test_whoever_gets_no_summary_still_hears_that_their_story_was_changed(cast, 
     assert news_to(cast.member) == [f"Reading: {cast.organiser} changed your story"]
 
 
-def test_whoever_shared_a_story_that_others_withdrew_is_told_and_can_share_it_again(cast, story, member, lead, news_to):
+def test_whoever_shared_a_story_hears_that_someone_else_withdrew_it(cast, story, news_to):
     actions.withdraw(story, by=cast.lead)
 
-    form = follow(member, member.get(story.get_absolute_url()), "Share it again")
-    press(member, form)
-
     assert "withdrew your story" in news_to(cast.member)[0]
-    assert Story.objects.not_withdrawn().get().text == story.text
-    assert lead.get(form.wsgi_request.get_full_path()).status_code == 404

@@ -383,7 +383,7 @@ def test_a_school_that_has_a_share_is_not_asked_to_pay_twice(cast, draft, join, 
 def test_a_school_that_answers_the_invitation_joins_for_its_whole_year(
     cast, contract, sign_in, now, today, in_group_since, first_day, warning
 ):
-    cast.cluster.memberships.update(starts_on="2026-11-02")
+    cast.cluster.memberships.update(starts_on="2026-10-20")
     cast.moss_bank.memberships.update(starts_on=in_group_since)
     now.move_to(f"{today}T09:00Z")
     sbm = sign_in(cast.sbm)

@@ -3,6 +3,7 @@
 from datetime import UTC, date, datetime
 
 import pytest
+from django.core.exceptions import ValidationError
 
 from resources.models import Absence, SharedPerson, WeeklyTime
 from resources.staff import actions, emails
@@ -24,14 +25,14 @@ def fill_in(client, name, row, **typed):
     return press(client, client.get(page(name, row)), **typed)
 
 
-def test_a_new_time_begins_when_the_old_one_ends(cast, therapist, thursdays, sign_in, now):
+def test_a_new_time_needs_its_first_day_while_another_is_ending(cast, therapist, thursdays, sign_in, now):
     now.move_to(datetime(2027, 1, 11, 9, tzinfo=UTC))
     actions.end(therapist, [thursdays], last_day=date(2027, 1, 31), by=cast.lender)
 
-    added = fill_in(sign_in(cast.lender), "add_weekly_time", therapist, schools=cast.moss_bank.pk, **FRIDAYS)
+    asked = fill_in(sign_in(cast.lender), "add_weekly_time", therapist, schools=cast.moss_bank.pk, **FRIDAYS)
 
-    assert WeeklyTime.objects.get(weekday=4).starts_on == date(2027, 2, 1)
-    assert "Only until Sunday 31 January" in words(added)
+    assert "Enter the first day" in words(asked)
+    assert "Only until Sunday 31 January" in words(asked)
 
 
 @pytest.mark.parametrize(("ends", "advice"), [(True, "choose a first day after Sunday 31"), (False, "add it again")])
@@ -91,7 +92,7 @@ def test_nothing_ends_without_a_day(cast, therapist, thursdays, sign_in):
 
 
 def test_stopping_says_when_it_deleted_everything(cast, therapist, sign_in):
-    done = fill_in(sign_in(cast.lender), "stop_sharing", therapist, **day_in("last_day", date(2027, 2, 12)))
+    done = fill_in(sign_in(cast.lender), "stop_sharing", therapist)
 
     assert "deleted the price and timetable" in text(done)
 
@@ -111,7 +112,7 @@ def test_past_visits_are_listed_before_they_are_lost(cast, therapist, thursdays,
     assert "Thursday 21 January 9am to midday" in words(asked)
     assert not Absence.objects.exists()
     press(client, asked, "save")
-    assert "told the schools that you’re away" in news_to(therapist.person)[-1]
+    assert "recorded that you’re away" in news_to(therapist.person)[-1]
 
 
 def test_an_absence_on_a_day_without_visits_is_refused(cast, therapist, thursdays, sign_in):
@@ -124,3 +125,21 @@ def test_a_school_that_leaves_before_the_start_frees_its_time(cast, therapist, t
     actions.leave(therapist.schools.get(), by=cast.sbm)
 
     assert add(cast.ferndale) == WeeklyTime.objects.get()
+
+
+def test_the_person_is_emailed_if_they_are_expected_today_after_all(cast, therapist, thursdays, now, emails_to):
+    days = {"starts_on": date(2027, 1, 14), "ends_on": date(2027, 1, 15)}
+    absence = actions.be_away(Absence(shared=therapist, school=cast.brook_lane, **days), by=cast.lender)
+    now.move_to(datetime(2027, 1, 14, 7, 30, tzinfo=UTC))
+
+    actions.come_after_all(absence, by=cast.lender)
+
+    assert "expected after all" in emails_to(therapist.person)[-1].body
+
+
+def test_a_sharing_that_is_over_is_not_brought_back(cast, therapist, add, now):
+    add(cast.brook_lane)
+    now.move_to(datetime(2027, 4, 1, 9, tzinfo=UTC))
+
+    with pytest.raises(ValidationError, match="has ended"):
+        actions.change_last_day(therapist, last_day=date(2027, 7, 1), by=cast.lender)

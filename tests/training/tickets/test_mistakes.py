@@ -12,6 +12,7 @@ from tests.pages import pages_in, press, text, words
 from tests.together import at_once
 from training.costs.actions import ATTENDED, BOOKED, places_by_school, share_cost
 from training.models import Event
+from training.tasks import ask_how_it_was
 from training.tickets import actions
 
 page = pages_in("training")
@@ -113,14 +114,14 @@ def test_nobody_walks_in_before_the_day(cast, event):
 
 
 @pytest.mark.django_db(transaction=True)
-def test_of_three_who_walk_in_at_once_two_get_the_places(cast, event, now):
+def test_three_who_walk_in_at_once_are_all_recorded_though_it_is_full(cast, event, now):
     now.move_to(UNDER_WAY)
 
     at_once(
         *(lambda name=name: actions.add_walk_in(event, name=name, school=None, by=cast.organiser) for name in "ABC")
     )
 
-    assert event.session.places.count() == 2
+    assert event.session.places.count() == Event.objects.get().course.maximum == 3
 
 
 def test_whoever_shared_the_cost_hears_once_that_the_people_changed(cast, event, choices, news_to):
@@ -139,7 +140,9 @@ def test_the_cost_says_how_many_count_for_no_school(cast, event, choices, sign_i
     actions.confirm(actions.ask(event, choices[1:], name="Tia Shah", email="tia@mossbank.example"))
     client, typed = sign_in(cast.organiser), {"net_pence": "900", "supplier": "Hall", "payer": cast.brook_lane.pk}
 
-    assert "1 place counts for no school" in text(press(client, client.get(page("share_cost", event)), **typed))
+    assert "1 person isn’t counted for any school" in text(
+        press(client, client.get(page("share_cost", event)), **typed)
+    )
 
 
 def test_a_full_workshop_says_what_one_gives_up(cast, event, choices, sign_in):
@@ -153,3 +156,45 @@ def test_someone_who_is_removed_learns_that_the_organisers_did_it(cast, event, c
     actions.remove(actions.book(event, choices[1:], by=cast.member), by=cast.organiser)
 
     assert "The organisers have cancelled your place" in emails_to(cast.member)[-1].body
+
+
+@pytest.mark.parametrize(("who", "refusal"), [("member", "has booked"), ("organiser", "can’t check yourself in")])
+def test_who_cannot_be_a_walk_in(cast, event, choices, now, who, refusal):
+    actions.book(event, choices[1:], by=cast.member)
+    now.move_to(UNDER_WAY)
+
+    with pytest.raises(ValidationError, match=refusal):
+        actions.add_walk_in(event, name=str(getattr(cast, who)), school=cast.moss_bank, by=cast.organiser)
+
+
+def test_those_who_booked_are_asked_how_it_was_if_only_a_walk_in_is_recorded(cast, event, choices, now, emails_to):
+    actions.book(event, choices[1:], by=cast.member)
+    now.move_to(UNDER_WAY)
+    actions.add_walk_in(event, name="Tia Shah", school=None, by=cast.organiser)
+    now.shift(timedelta(days=1))
+
+    ask_how_it_was()
+
+    assert emails_to(cast.member)[-1].template.startswith("training/feedback/")
+
+
+def test_a_walk_in_does_not_move_to_another_day(cast, event, now, sign_in):
+    now.move_to(UNDER_WAY - timedelta(hours=1))
+    actions.add_walk_in(event, name="Tia Shah", school=cast.moss_bank, by=cast.organiser)
+
+    change(sign_in(cast.organiser), event, date_day="18")
+
+    assert not event.session.places.exists()
+
+
+def test_nobody_moves_up_once_it_has_begun(cast, plan, on_the_day):
+    event = plan(maximum="1", programme="")
+    _, waiting = (actions.book(event, [], by=person) for person in (cast.member, cast.sbm))
+
+    change(on_the_day(), event, maximum="2")
+
+    assert list(event.tickets.waiting()) == [waiting]
+
+
+def test_it_does_not_end_in_the_past(event, on_the_day):
+    assert "That time has passed" in text(change(on_the_day(), event, end="9:02am"))
