@@ -379,8 +379,7 @@ def _add(group, school, *, starts_on, by):
     membership.accepted_at = (membership.accepted_at or timezone.now()) if leads(school, by) else None
     constraints.save(membership)
     stop_inviting(group, school)
-    if not membership.is_to_come:
-        emails.take_back_own_school_left(membership)
+    emails.take_back_own_school_left(membership)
     text = f"put {school} in {group} from {dates.day(starts_on)}"
     history.record(text, by=by, group=group, school=school, about=group)
     return membership

@@ -183,18 +183,25 @@ def own_school_left(membership, seated, *, by):
     """Those who lead the school, and those who were `seated` in the group for it, hear that it leaves."""
     school, group = membership.school, membership.group
     if membership.is_to_come and membership.ends_on == membership.starts_on:
-        line = f"{school} won’t be joining {group} after all"
+        line = _not_joining(membership)
     else:
         line = f"{by} took {school} out of {group}: its last day there is {dates.day(membership.last_day)}"
-        line += f". {_check_calendar(group)}"
+        line += f". {_calendar_advice(group)}"
     outbox.tell(line, to={*seated, *members.leaders_of(school)}, about=school, must_act=True, by=by)
 
 
 def take_back_own_school_left(membership):
-    outbox.take_back_ending(_check_calendar(membership.group), about=membership.school)
+    """The school has been added again, with `membership`. If that begins later, it's still out until then."""
+    outbox.take_back(_not_joining(membership), about=membership.school)
+    if not membership.is_to_come:
+        outbox.take_back_ending(_calendar_advice(membership.group), about=membership.school)
 
 
-def _check_calendar(group):
+def _not_joining(membership):
+    return f"{membership.school} won’t be joining {membership.group} after all"
+
+
+def _calendar_advice(group):
     return f"Check whether you still go to any later meetings of {group} that are in your calendar"
 
 

@@ -13,7 +13,7 @@ from meetings.terms import actions as terms
 from outbox import actions as outbox
 from resources.bookings import actions as bookings
 from resources.cover import actions as cover
-from resources.staff import actions as staff
+from resources.staff import absences
 from resources.staff import emails as staff_emails
 from resources.staff.timetable import expected_at
 from training import actions as training
@@ -59,7 +59,7 @@ def set_closed_days(school, closed, *, before=(), by):
     expected = expected_at(school, days)
     new, opened = terms.set_closed_days(school, closed, before=before, by=by)
     expected_now = expected_at(school, days)
-    staff.refuse_missed_visits(school, expected, expected_now)
+    absences.refuse_missed_visits(school, expected, expected_now)
     bookings.warn_of_closed_days(school, new, by=by)
     staff_emails.closed_days_changed(school, expected, expected_now, by=by)
     bookings.tell_of_open_days(school, opened, by=by)

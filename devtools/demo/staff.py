@@ -5,7 +5,7 @@ from datetime import time
 from clusters.permissions.table import Job
 from devtools.demo.lookup import heads, holder, on, put_in_post, school, school_day, school_day_in, schools
 from resources.models import Absence, SharedPerson, WeeklyTime
-from resources.staff import actions
+from resources.staff import absences, actions
 from resources.staff.models import DAY
 from resources.uses.models import first_of_month
 
@@ -47,4 +47,4 @@ def build(group):
         for sharing in shared.schools.all():
             actions.agree(sharing, asked_at=sharing.asked_at.isoformat(), by=leaders[sharing.school_id])
     away = school_day(2)
-    actions.be_away(Absence(shared=shared, school=employer, starts_on=away, ends_on=away + DAY), by=head)
+    absences.be_away(Absence(shared=shared, school=employer, starts_on=away, ends_on=away + DAY), by=head)

@@ -116,8 +116,7 @@ def away(absence, *, by, is_back=False):
             line += "" if is_back else f". You join a lesson there then{pays}"
             outbox.tell(line, to=guests, about=shared, must_act=True, day=day, by=by)
         return
-    days = dates.near_days(absence.starts_on, absence.last_day)
-    line = f"{by} says that you’re expected after all {days}" if is_back else f"{by} recorded that you’re {absence}"
+    line = f"{by} recorded that you’re {'no longer ' if is_back else ''}{absence}"
     day = absence.starts_on if absence.last_day >= timezone.localdate() else None
     outbox.tell(line, to=filter(None, [shared.person]), about=shared, must_act=True, day=day, by=by)
     missed = {}

@@ -20,7 +20,7 @@ from outbox.models import label_of
 from resources.models import Absence, SharedPerson, SharingSchool, WeeklyTime
 from resources.prices import amount
 from resources.schools import own_schools, schools_that_share
-from resources.staff import actions
+from resources.staff import absences, actions
 from resources.staff.forms import AwayForm, LastDayForm, OtherLastDayForm, PriceForm, ShareForm, WeeklyTimeForm
 from resources.staff.timetable import AWAY, Total, coming_months, unknown_terms, visits
 
@@ -72,7 +72,7 @@ def shared_person(request, shared):
     is_concerned = runs or is_theirs or any(each.counts_on(today) for each in own)
     # In any kind of group, this is for its own people: not for those who may only read its papers or accounts.
     sees_timetable = is_concerned or request.user.has_perm(Permission.PARTNERSHIP_VIEW, shared.group)
-    absences = shared.absences.select_related("school") if is_concerned else []
+    days_away = shared.absences.select_related("school") if is_concerned else []
     months = {each: _month_shown(shared, each, month) for each in own if not each.is_employer}
     found = visits(shared, min([today, *filter(None, months.values())]), month + timedelta(days=31))
     ahead = [visit for visit in found if visit.day >= today]
@@ -93,8 +93,8 @@ def shared_person(request, shared):
         ],
         "sees_timetable": sees_timetable,
         "visits": coming[:COMING_UP],
-        "absences": [each for each in absences if each.ends_on > shared.charged_until],
-        "too_late": [each for each in absences if each.is_over and actions.is_from_today(each, by=request.user)],
+        "absences": [each for each in days_away if each.ends_on > shared.charged_until],
+        "too_late": [each for each in days_away if each.is_over and absences.is_from_today(each, by=request.user)],
         "recharges": _recharges(shared, led) if led else [],
         "led": led,
         "runs": runs,
@@ -295,7 +295,11 @@ def end_weekly_time(request, time):
         actions.end(shared, [time], last_day=last_day, by=request.user)
 
     is_agreed = time.schools.agreed().exists()
-    deleted = "If it hasn’t begun by then, it’s deleted straight away"
+    deleted = (
+        "If this time hasn’t begun by then, it’s deleted"
+        if is_agreed
+        else "No school has agreed to it, so it’s deleted"
+    )
     return _end_page(request, time, end, is_agreed=is_agreed, deleted=deleted, title=f"End {time}", back=shared)
 
 
@@ -308,7 +312,7 @@ def stop_sharing(request, shared):
         shared,
         lambda last_day: actions.stop(shared, last_day=last_day, by=request.user),
         is_agreed=any(each.agreed_at for each in shared.schools.all()),
-        deleted="Times that aren’t agreed, or haven’t begun by then, are deleted straight away",
+        deleted="Times that aren’t agreed, or haven’t begun, are deleted. With none left, we delete the whole entry",
         title=f"Stop sharing {shared.name}",
         done=lambda is_kept: "Saved." if is_kept else f"We’ve deleted the price and timetable of {shared.name}.",
         back=reverse("resources:shared_staff", args=[shared.group.slug]) if is_in_group else "home",
@@ -322,10 +326,7 @@ def _end_page(request, ending, act, *, is_agreed, deleted, **page):
         request,
         LastDayForm(request.POST or None, latest=ending.last_day) if is_agreed else None,
         lambda form: act(form.cleaned_data["last_day"] if is_agreed else timezone.localdate()),
-        happens=[
-            *([told, deleted] if is_agreed else ["No school has agreed yet, so it’s deleted"]),
-            "You can’t undo this",
-        ],
+        happens=[*([told] if is_agreed else []), deleted, "You can’t undo this"],
         button="End it",
         stops=True,
         refusal="This has ended." if ending.is_over else "",
@@ -343,7 +344,7 @@ def be_away(request, shared):
     return form_page(
         request,
         AwayForm(request.POST or None, instance=absence, schools=schools),
-        lambda form: actions.be_away(form.instance, by=request.user),
+        lambda form: absences.be_away(form.instance, by=request.user),
         title=f"{shared.name} is away" if is_employer else f"{shared.name} didn’t come, or isn’t coming",
         happens=[
             "The schools affected are told, and don’t pay for those days"
@@ -359,7 +360,7 @@ def be_away(request, shared):
 
 def _check_past_visits(form):
     """A second page if more than one day's visits that are over would never be charged: a wrong first day does that."""
-    lost = actions.lost_for_good(form.instance)
+    lost = absences.lost_for_good(form.instance)
     if len({visit.day for visit in lost}) < 2:
         return None
     return {
@@ -372,12 +373,12 @@ def _check_past_visits(form):
 @requires(Permission.STAFF_ANSWER, on=Absence)
 def remove_absence(request, absence):
     """Take back that someone is away."""
-    from_today = actions.is_from_today(absence, by=request.user)
+    from_today = absences.is_from_today(absence, by=request.user)
     count_again = "The days from today on count again" if from_today else "These days count again"
     return form_page(
         request,
         None,
-        lambda _: actions.come_after_all(absence, by=request.user),
+        lambda _: absences.come_after_all(absence, by=request.user),
         title=f"{absence.shared.name} is coming after all?",
         rows=[("Days", dates.near_days(absence.starts_on, absence.last_day))],
         happens=[count_again, "We’ll tell everyone who was told before"],

@@ -185,6 +185,8 @@ def declare_interests(chair, phone, request):
     chair.get_by_label("Who?").select_option("Head 8")
     chair.get_by_label("What’s their interest?").fill("Pays the same therapist")
     press(chair, "Save")
+    expect(chair.get_by_role("heading", level=1)).to_have_text("Check who has an interest")
+    press(chair, "Save")
 
     expect(chair.get_by_role("main")).to_contain_text("7 still to vote")
 

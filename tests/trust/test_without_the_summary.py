@@ -8,7 +8,7 @@ from outbox import actions as outbox
 from resources import actions as resources
 from resources.bookings import actions as bookings
 from resources.models import Absence, Gate, Resource
-from resources.staff import actions as staff
+from resources.staff import absences
 from tests import factories
 from tests.present import now
 from tests.resources.conftest import draft, minibus, share, third
@@ -37,7 +37,7 @@ def test_the_employer_and_the_person_hear_that_a_school_calls_visits_off(cast, t
     told()
 
     away = Absence(shared=therapist, school=cast.moss_bank, starts_on=date(2027, 1, 14), ends_on=date(2027, 1, 22))
-    staff.be_away(away, by=cast.sbm)
+    absences.be_away(away, by=cast.sbm)
 
     assert {cast.lender.email, therapist.person.email} <= told().keys()
 
@@ -70,6 +70,6 @@ def test_the_person_is_emailed_at_once_if_tomorrows_visit_is_called_off(cast, th
     now.move_to("2027-01-13T16:30Z")
 
     away = Absence(shared=therapist, school=cast.moss_bank, starts_on=date(2027, 1, 14), ends_on=date(2027, 1, 15))
-    staff.be_away(away, by=cast.sbm)
+    absences.be_away(away, by=cast.sbm)
 
     assert f"{cast.moss_bank} says: {away}" in emails_to(therapist.person)[-1].text

@@ -179,7 +179,7 @@ def _count_for_schools(event):
         if school := event.school_of(ticket.user):
             Place.objects.filter(pk=ticket.place_id).update(school=school)
             ticket.place.school = school
-            tickets.count_changed(ticket.place, event)
+            ticket_emails.place_added_or_removed(ticket.place, event)
 
 
 def _fit(course, session):

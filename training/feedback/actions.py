@@ -34,7 +34,7 @@ def _ask(template, session):
     places = session.places.held().select_related("person", "ticket__user", "course")
     attended = places.attended()
     if hasattr(session, "event"):  # recording a walk-in doesn't mean that those who booked were checked in
-        attended = attended.exclude(person=None, ticket=None)
+        attended = attended.exclude(person=None, ticket=None, asked_by__isnull=False)
     came = attended or places.exclude(attendance=Place.Attendance.ABSENT)
     posts = Post.objects.accepted().filter(user=OuterRef("person"))
     has_left = Exists(posts) & ~Exists(posts.not_ended())

@@ -14,7 +14,6 @@ from clusters import history
 from clusters.permissions.table import Permission
 from common import constraints
 from common.wording import comparable
-from training.costs.actions import ATTENDED, BOOKED
 from training.models import Choice, Course, Place, Ticket
 from training.tickets import emails
 
@@ -103,7 +102,7 @@ def cancel(ticket, *, is_removed=False):
     ticket.delete()
     if ticket.place:
         ticket.place.delete()
-        count_changed(ticket.place, event)
+        emails.place_added_or_removed(ticket.place, event)
     fill(event)
 
 
@@ -139,38 +138,50 @@ def check_in(ticket, *, has_come, by):
     said = dict(zip(("attendance", "marked_at", "marked_by"), marked, strict=True))
     Place.objects.filter(pk=ticket.place_id).update(**said)
     if ticket.place.school_id:
-        emails.places_changed(ticket.event.course, split=ATTENDED)
+        emails.attendance_changed(ticket.event)
 
 
 @transaction.atomic
 def add_walk_in(event, *, name, school, by):
-    """From the day on, record that someone of `school` came without booking. If the event is full it gets one more
-    place, because they are there. Raises ValidationError if `why_no_walk_in` says so, and for someone who has a
-    place."""
+    """From the day on, record that someone of `school` came without booking. Raises ValidationError if `why_no_walk_in`
+    says so, for someone who has a ticket, and if the event is full and hasn't begun."""
     course = event.course = Course.objects.locked(event.course)
     if refusal := why_no_walk_in(event):
         raise ValidationError(refusal)
     if same := event.session.places.filter(typed_name=name, school=school).first():
         return same  # a second press
-    if comparable(name) == comparable(str(by)):
-        raise ValidationError({"name": OWN_TICKET})
-    if any(
-        comparable(name) == comparable(str(each)) and each.place.school == school for each in event.tickets.by_name()
-    ):
-        raise ValidationError({"name": f"{name} has booked. Go back, and check them in on the list"})
+    _refuse_known_person(event, name, school, by=by)
     if event.session.places.count() >= course.maximum:
-        course.maximum = course.places_per_school = event.session.capacity = course.maximum + 1
-        course.version += 1
-        course.save()
-        event.session.save(update_fields=["capacity"])
+        _add_a_place(event)
     now = timezone.now()
     came = {"attendance": Place.Attendance.ATTENDED, "marked_at": now, "marked_by": by}
     place = Place.objects.create(
         course=course, session=event.session, school=school, typed_name=name, asked_by=by, reserved_at=now, **came
     )
-    count_changed(place, event)
+    emails.place_added_or_removed(place, event)
     _record("added someone who came without booking to", course, by=by)
     return place
+
+
+def _refuse_known_person(event, name, school, *, by):
+    """They would count twice."""
+    if comparable(name) == comparable(str(by)):
+        raise ValidationError({"name": OWN_TICKET})
+    for ticket in event.tickets.confirmed().for_page():
+        if comparable(name) == comparable(str(ticket)) and (not ticket.place or ticket.place.school in (school, None)):
+            where = "has booked. Go back and check them in" if ticket.place else "is waiting. Go back and let them in"
+            raise ValidationError({"name": f"{ticket} {where}"})
+
+
+def _add_a_place(event):
+    """For someone who is there. Before the start, it would go to the waiting list if they were removed again."""
+    if not event.session.has_begun:
+        raise ValidationError("Every place is taken. Once the event has begun, you can add people all the same.")
+    course = event.course
+    course.maximum = course.places_per_school = event.session.capacity = course.maximum + 1
+    course.version += 1
+    course.save()
+    event.session.save(update_fields=["capacity"])
 
 
 def why_no_walk_in(event):
@@ -185,41 +196,40 @@ def remove_walk_in(event, place, *, by):
     """Take back what `add_walk_in` recorded."""
     Course.objects.locked(event.course)
     if event.session.places.walked_in().filter(pk=place.pk).delete()[0]:
-        count_changed(place, event)
+        emails.place_added_or_removed(place, event)
         _record("removed someone who came without booking from", event.course, by=by)
         fill(event)
 
 
-def count_changed(place, event):
-    """`place` has come or gone, so a cost that is shared already may be split wrongly."""
-    if place.school_id:
-        emails.places_changed(event.course, split=BOOKED)
-        if place.attendance:
-            emails.places_changed(event.course, split=ATTENDED)
-
-
 @transaction.atomic
-def let_in(ticket, *, instead_of, by):
-    """On the day, give the waiting `ticket` the place of someone who hasn't come, and check it in. The other person is
-    told, and goes on the waiting list: if they come late, they can be let in the same way."""
-    ticket, absent = _locked(ticket), _locked(instead_of)
+def let_in(ticket, *, instead_of=None, by):
+    """On the day, give the waiting `ticket` a free place, or that of someone who hasn't come, and check it in. The
+    other person is told, and goes on the waiting list: if they come late, they can be let in the same way."""
+    ticket = _locked(ticket)
     event = ticket.event
     if ticket.place:
         raise ValidationError(f"{ticket} already has a place.")
     if not event.is_under_way:
         raise ValidationError(NOT_UNDER_WAY)
+    if instead_of:
+        _take_place_of(_locked(instead_of))
+    elif event.session.places.count() >= event.course.maximum:
+        raise ValidationError("The last free place has just gone. Go back, and let them in again.")
+    ticket.place = _place_for(ticket, event)
+    ticket.save()
+    emails.place_added_or_removed(ticket.place, event)
+    check_in(ticket, has_come=True, by=by)
+    fill(event, but=ticket)
+
+
+def _take_place_of(absent):
     if not absent.place or absent.place.attendance:
         raise ValidationError({"instead_of": f"{absent} has been checked in or has no place. Choose someone else"})
     place, absent.place = absent.place, None
     absent.save()
     absent.choices.update(is_waiting=True)
     place.delete()
-    ticket.place = _place_for(ticket, event)
-    ticket.save()
-    if place.school_id != ticket.place.school_id:
-        emails.places_changed(event.course, split=BOOKED)
-    check_in(ticket, has_come=True, by=by)
-    fill(event, but=ticket)
+    emails.place_added_or_removed(place, absent.event)
     emails.place_passed_on(absent)
 
 
@@ -241,7 +251,7 @@ def fill(event, *, but=None):
     for ticket in moved_up:
         ticket.place = _place_for(ticket, event)
         ticket.save()
-        count_changed(ticket.place, event)
+        emails.place_added_or_removed(ticket.place, event)
     waiting = Choice.objects.filter(item__event=event, is_waiting=True, ticket__place__isnull=False)
     waiting = list(waiting.select_related("ticket__user").order_by("pk"))
     items = {item.pk: item for item in event.items.with_taken()} if waiting else {}

@@ -2,8 +2,11 @@
 
 from common import calendars
 from outbox import actions as outbox
+from training.costs.actions import ATTENDED, BOOKED
 from training.events.calendars import entry_of
 from training.places.emails import changed_since_shared
+
+OTHER_PEOPLE = "The list of people changed"
 
 
 def please_confirm(ticket):
@@ -52,9 +55,17 @@ def turned_away(event, tickets):
     _send("turned_away", event, tickets)
 
 
-def places_changed(course, *, split):
-    """Whoever can change the shared invoice of an event, in their summary, if it has that `split`."""
-    changed_since_shared(course, "The list of people changed", split=split, once=True, by=None)
+def place_added_or_removed(place, event):
+    """Whoever can change the shared invoice of `event`, in their summary, if `place` counts in its split."""
+    if place.school_id:
+        changed_since_shared(event.course, OTHER_PEOPLE, split=BOOKED, once=True, by=None)
+        if place.attendance:
+            attendance_changed(event)
+
+
+def attendance_changed(event):
+    """The same people, if it's split by who came."""
+    changed_since_shared(event.course, OTHER_PEOPLE, split=ATTENDED, once=True, by=None)
 
 
 def _send(template, event, tickets, *, lost=None, in_calendar=False, removes="", **context):

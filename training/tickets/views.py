@@ -173,20 +173,22 @@ def remove_guest(request, event):
 
 @requires(Permission.COURSE_RUN, on=Event)
 def let_in(request, event):
-    """At the door, give the waiting ticket that the address names the place of someone who hasn't come."""
+    """At the door, give the waiting ticket that the address names a free place, or that of someone who hasn't come."""
     ticket = _numbered(request.GET.get("ticket"), event.tickets.waiting())
     back = reverse("training:guests", args=[event.pk])
     if ticket is None:
         if not (answered := answered_before(request)):
             messages.warning(request, "That person is no longer on the waiting list.")
         return answered or redirect(back)
-    refusal = "" if event.tickets.not_checked_in().exists() else "Everyone who has a place is here."
+    is_full = "Everyone who has a place is here. To let more in, change the event and add places."
+    refusal = "" if event.left or event.tickets.not_checked_in().exists() else is_full
+    passed_on = [] if event.left else ["The other person gets an email, and goes on the waiting list"]
     return form_page(
         request,
-        LetInForm(request.POST or None, event=event),
+        None if event.left else LetInForm(request.POST or None, event=event),
         lambda form: actions.let_in(ticket, **form.cleaned_data, by=request.user),
         title=f"Let {ticket} in",
-        happens=[f"{ticket} is checked in", "The other person gets an email, and goes on the waiting list"],
+        happens=[f"{ticket} is checked in", *passed_on],
         button="Let them in",
         refusal=refusal if event.is_under_way else actions.NOT_UNDER_WAY,
         done=f"{ticket} is checked in.",
@@ -206,6 +208,9 @@ def add_walk_in(request, event):
         WalkInForm(request.POST or None, schools=event.course.schools()),
         add,
         title="Someone came without booking",
+        happens=["Every place is taken, so the event gets one more"]
+        if event.session.has_begun and not event.left
+        else [],
         button="Check them in",
         refusal=actions.why_no_walk_in(event),
         done="They’re checked in.",

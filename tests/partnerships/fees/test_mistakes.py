@@ -14,12 +14,20 @@ from tests.present import in_days, now
 __all__ = ["now"]
 
 
-def test_a_fee_cannot_be_named_after_another_year(collect, lead):
-    invoice = collect().invoice
+@pytest.mark.parametrize(
+    ("title", "is_refused"),
+    [
+        ("Fee for 2027/28", True),
+        ("Fee for 2027–2028", True),
+        ("Fee for 2026/27, as in 2025/26", False),
+        ("Fee, due 10/11/2027", False),
+        ("Fee (minute 14/26)", False),
+    ],
+)
+def test_a_fee_cannot_be_named_after_another_year(collect, lead, title, is_refused):
+    form = lead.get(reverse("ledger:change", args=[collect().invoice.pk]))
 
-    refused = press(lead, lead.get(reverse("ledger:change", args=[invoice.pk])), step="save", title="Fee for 2027/28")
-
-    assert "This is the 2026/27 fee. For another year, withdraw it" in words(refused)
+    assert ("This is the 2026/27 fee" in words(press(lead, form, step="save", title=title))) == is_refused
 
 
 @pytest.mark.parametrize(("today", "year"), [("2027-05-28", "2026/27"), ("2027-07-05", "2027/28")])

@@ -24,7 +24,7 @@ from outbox.models import Email
 from resources import tasks
 from resources.cover import actions as cover
 from resources.models import Absence, SharedPerson, WeeklyTime
-from resources.staff import actions
+from resources.staff import absences, actions
 from resources.tasks import charge_for_shared_staff
 from resources.uses import actions as uses
 from tests import factories
@@ -220,8 +220,8 @@ def test_holidays_closed_days_and_days_away_cost_nothing(cast, therapist, add, a
     for first, last in [((2026, 9, 1), (2026, 12, 18)), ((2027, 1, 11), (2027, 3, 25))]:
         Term.objects.create(authority=cast.ashworth, first_day=date(*first), last_day=date(*last))
     ClosedDay.objects.create(school=cast.moss_bank, day=date(2027, 1, 14), reason="INSET")
-    actions.be_away(away(therapist, cast.brook_lane, 21, 22), by=cast.lender)
-    actions.be_away(away(therapist, cast.ferndale, 28, 28), by=cast.third)
+    absences.be_away(away(therapist, cast.brook_lane, 21, 22), by=cast.lender)
+    absences.be_away(away(therapist, cast.ferndale, 28, 28), by=cast.third)
 
     assert charged_in(now, 2) == {"Moss Bank Primary School": 3 * 3800, "Ferndale Primary School": 2 * 3800}
 
@@ -270,26 +270,26 @@ def test_the_schools_of_those_days_learn_who_covers_or_where_to_ask(cast, therap
     add(cast.moss_bank)
     add(cast.ferndale, weekday=0)
     agree()
-    actions.be_away(away(therapist, cast.brook_lane, 12, 15), by=cast.lender)
+    absences.be_away(away(therapist, cast.brook_lane, 12, 15), by=cast.lender)
 
     email = emails_to(cast.sbm)[-1]
     assert email.subject == "Speech therapist is away: Thursday 14 January 2027"
     assert "/cover/ask/?work=specialist&date=2027-01-14&start=9am&end=midday" in email.body.replace("\\", "")
     assert "away" not in emails_to(cast.third)[-1].subject
 
-    actions.be_away(away(therapist, cast.brook_lane, 21, 21, covered_by="Yasmin Akhtar"), by=cast.lender)
+    absences.be_away(away(therapist, cast.brook_lane, 21, 21, covered_by="Yasmin Akhtar"), by=cast.lender)
     assert "Who covers: Yasmin Akhtar" in emails_to(cast.sbm)[-1].body
 
 
 def test_what_is_charged_cannot_be_corrected(cast, therapist, add, agree, now):
     add(cast.moss_bank)
     agree()
-    absence = actions.be_away(away(therapist, cast.moss_bank, 14, 14), by=cast.sbm)
+    absence = absences.be_away(away(therapist, cast.moss_bank, 14, 14), by=cast.sbm)
     charged_in(now, 2)
 
-    assert "already been charged" in refusal_of(actions.come_after_all, absence, by=cast.sbm)
+    assert "already been charged" in refusal_of(absences.come_after_all, absence, by=cast.sbm)
     assert "already been charged" in refusal_of(
-        actions.be_away, away(therapist, cast.brook_lane, 21, 21), by=cast.lender
+        absences.be_away, away(therapist, cast.brook_lane, 21, 21), by=cast.lender
     )
 
 
@@ -376,9 +376,9 @@ def test_nobody_pays_for_days_on_which_they_were_told_that_nobody_comes(cast, th
     """The therapist was to be away all January, and is back on the 19th. Thursdays are the 7th, 14th, 21st and 28th."""
     add(cast.moss_bank)
     agree()
-    absence = actions.be_away(away(therapist, cast.brook_lane, 4, 30), by=cast.lender)
+    absence = absences.be_away(away(therapist, cast.brook_lane, 4, 30), by=cast.lender)
     now.move_to(datetime(2027, 1, 19, 9, tzinfo=UTC))
-    actions.come_after_all(absence, by=cast.lender)
+    absences.come_after_all(absence, by=cast.lender)
 
     assert emails_to(cast.sbm)[-1].subject == "Speech therapist is coming after all: Thursday 21 January 2027"
     assert charged_in(now, 2) == {"Moss Bank Primary School": 2 * 3 * 3800}
@@ -400,15 +400,15 @@ def test_a_school_does_not_stop_paying_for_long_on_its_own_word(cast, therapist,
     add(cast.moss_bank)
     agree()
     late = Absence(shared=therapist, school=cast.moss_bank, starts_on=date(2027, 3, 18), ends_on=date(2027, 3, 26))
-    assert "when the sharing ends" in refusal_of(actions.be_away, late, by=cast.sbm)
-    assert "Enter up to 2 weeks" in refusal_of(actions.be_away, away(therapist, cast.moss_bank, 4, 29), by=cast.sbm)
-    absence = actions.be_away(away(therapist, cast.moss_bank, 4, 15), by=cast.sbm)
-    assert "Enter up to 2 weeks" in refusal_of(actions.be_away, away(therapist, cast.moss_bank, 18, 29), by=cast.sbm)
+    assert "when the sharing ends" in refusal_of(absences.be_away, late, by=cast.sbm)
+    assert "Enter up to 2 weeks" in refusal_of(absences.be_away, away(therapist, cast.moss_bank, 4, 29), by=cast.sbm)
+    absence = absences.be_away(away(therapist, cast.moss_bank, 4, 15), by=cast.sbm)
+    assert "Enter up to 2 weeks" in refusal_of(absences.be_away, away(therapist, cast.moss_bank, 18, 29), by=cast.sbm)
     factories.post(cast.lender, cast.moss_bank, "governor")
     now.move_to(datetime(2027, 1, 11, 9, tzinfo=UTC))
 
     assert cast.lender.has_perm(Permission.STAFF_ANSWER, absence)
-    actions.come_after_all(absence, by=cast.lender)
+    absences.come_after_all(absence, by=cast.lender)
 
     assert Absence.objects.get().last_day == date(2027, 1, 10)
 
@@ -416,7 +416,7 @@ def test_a_school_does_not_stop_paying_for_long_on_its_own_word(cast, therapist,
 def test_people_download_only_their_own_timetable_and_days_away(cast, therapist, add, agree):
     add(cast.moss_bank)
     agree()
-    actions.be_away(away(therapist, cast.moss_bank, 4, 15), by=cast.sbm)
+    absences.be_away(away(therapist, cast.moss_bank, 4, 15), by=cast.sbm)
 
     assert {"weekly time", "days away"} <= data_of(therapist.person).keys()
     assert not {"weekly time", "days away"} & data_of(cast.member).keys()
@@ -504,7 +504,7 @@ def test_both_schools_see_a_past_absence_until_it_is_charged(cast, therapist, ad
     agree()
     now.move_to(datetime(2027, 1, 25, 9, tzinfo=UTC))
 
-    actions.be_away(away(therapist, cast.moss_bank, 11, 22), by=cast.sbm)
+    absences.be_away(away(therapist, cast.moss_bank, 11, 22), by=cast.sbm)
 
     for person in (cast.sbm, cast.lender):
         assert "says Moss Bank" in sign_in(person).get(therapist.get_absolute_url()).content.decode()
@@ -518,10 +518,10 @@ def test_a_morning_that_is_over_is_not_charged_because_a_visit_is_still_to_come(
     add(cast.ferndale, starts=13, ends=15)
     agree()
     by = cast.sbm if said_by == "moss_bank" else cast.lender
-    absence = actions.be_away(away(therapist, getattr(cast, said_by), 14, 21), by=by)
+    absence = absences.be_away(away(therapist, getattr(cast, said_by), 14, 21), by=by)
     now.move_to(datetime(2027, 1, 14, 14, tzinfo=UTC))
 
-    actions.come_after_all(absence, by=cast.lender)
+    absences.come_after_all(absence, by=cast.lender)
 
     assert charged_in(now, 2)["Moss Bank Primary School"] == 3 * 114_00
 
@@ -567,7 +567,7 @@ def test_shared_staff_download_where_they_work_and_when_they_were_away(cast, the
     add(cast.moss_bank)
     agree()
     day = date(2027, 1, 14)
-    actions.be_away(
+    absences.be_away(
         Absence(shared=therapist, school=cast.brook_lane, starts_on=day, ends_on=day + timedelta(days=1)),
         by=cast.lender,
     )

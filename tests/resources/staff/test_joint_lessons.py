@@ -6,7 +6,7 @@ import pytest
 
 from ledger.models import Recharge
 from resources.models import Absence, WeeklyTime
-from resources.staff import actions
+from resources.staff import absences, actions
 
 
 @pytest.fixture
@@ -18,7 +18,7 @@ def joint(cast, add, agree):
 
 def away(therapist, school, day, *, by):
     absence = Absence(shared=therapist, school=school, starts_on=date(2027, 1, day), ends_on=date(2027, 1, day + 1))
-    return actions.be_away(absence, by=by)
+    return absences.be_away(absence, by=by)
 
 
 def test_the_guest_hears_when_the_host_calls_a_visit_off(cast, therapist, joint, third, told):
@@ -76,6 +76,6 @@ def test_a_guest_that_stayed_away_too_hears_that_the_lesson_is_back_on(cast, the
     absence = away(therapist, cast.moss_bank, 21, by=cast.sbm)
     away(therapist, cast.ferndale, 21, by=third)
 
-    actions.come_after_all(absence, by=cast.sbm)
+    absences.come_after_all(absence, by=cast.sbm)
 
     assert "has withdrawn this" in news_to(third)[-1]

@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from home.actions import set_closed_days
 from resources.models import Absence
-from resources.staff import actions
+from resources.staff import absences, actions
 from resources.staff.timetable import coming_months, is_at_work
 from tests.pages import submit, text, words
 from tests.resources.helpers import at, page
@@ -20,7 +20,7 @@ def away(cast, therapist):
 
     def said(first, after, *, school=cast.brook_lane, by=cast.lender):
         days = {"starts_on": date(2027, 1, first), "ends_on": date(2027, 1, after)}
-        return actions.be_away(Absence(shared=therapist, school=school, **days), by=by)
+        return absences.be_away(Absence(shared=therapist, school=school, **days), by=by)
 
     return said
 
@@ -55,7 +55,7 @@ def test_coming_after_all_leaves_out_a_morning_that_is_over(cast, therapist, add
     absence = away(28, 31)
     now.move_to(at(28, 17))
 
-    actions.come_after_all(absence, by=cast.lender)
+    absences.come_after_all(absence, by=cast.lender)
 
     assert charged_for_january(therapist, now) == 3 * 11_400
 
@@ -66,7 +66,7 @@ def test_nobody_is_said_to_come_after_all_while_still_away(cast, add, agree, awa
     short = away(14, 15)
     away(11, 23)
 
-    actions.come_after_all(short, by=cast.lender)
+    absences.come_after_all(short, by=cast.lender)
 
     assert not [email for email in emails_to(cast.sbm) if "coming after all" in email.subject]
 
@@ -164,7 +164,7 @@ def test_a_visit_is_not_called_off_on_a_day_without_one(cast, therapist, add, ag
     friday = Absence(shared=therapist, school=cast.moss_bank, starts_on=date(2027, 1, 22), ends_on=date(2027, 1, 23))
 
     with pytest.raises(ValidationError, match="has no visit then"):
-        actions.be_away(friday, by=cast.sbm)
+        absences.be_away(friday, by=cast.sbm)
 
 
 def test_a_visit_that_is_over_is_not_quoted(cast, therapist, add, now):

@@ -6,7 +6,7 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from resources.models import Absence, SharedPerson, WeeklyTime
-from resources.staff import actions, emails
+from resources.staff import absences, actions, emails
 from tests.pages import day_in, press, text, words
 from tests.resources.helpers import page
 
@@ -129,12 +129,12 @@ def test_a_school_that_leaves_before_the_start_frees_its_time(cast, therapist, t
 
 def test_the_person_is_emailed_if_they_are_expected_today_after_all(cast, therapist, thursdays, now, emails_to):
     days = {"starts_on": date(2027, 1, 14), "ends_on": date(2027, 1, 15)}
-    absence = actions.be_away(Absence(shared=therapist, school=cast.brook_lane, **days), by=cast.lender)
+    absence = absences.be_away(Absence(shared=therapist, school=cast.brook_lane, **days), by=cast.lender)
     now.move_to(datetime(2027, 1, 14, 7, 30, tzinfo=UTC))
 
-    actions.come_after_all(absence, by=cast.lender)
+    absences.come_after_all(absence, by=cast.lender)
 
-    assert "expected after all" in emails_to(therapist.person)[-1].body
+    assert "no longer away" in emails_to(therapist.person)[-1].body
 
 
 def test_a_sharing_that_is_over_is_not_brought_back(cast, therapist, add, now):

@@ -198,3 +198,25 @@ def test_nobody_moves_up_once_it_has_begun(cast, plan, on_the_day):
 
 def test_it_does_not_end_in_the_past(event, on_the_day):
     assert "That time has passed" in text(change(on_the_day(), event, end="9:02am"))
+
+
+def test_someone_who_waits_is_let_in_to_a_free_place_and_not_as_a_walk_in(cast, plan, on_the_day):
+    event = plan(maximum="1", programme="")
+    _, waiting = (actions.book(event, [], by=person) for person in (cast.member, cast.sbm))
+    client = on_the_day()
+    change(client, event, maximum="2")
+
+    refused = press(client, client.get(page("add_walk_in", event)), name=str(cast.sbm), school=cast.moss_bank.pk)
+    press(client, client.get(f"{page('let_in', event)}?ticket={waiting.pk}"))
+
+    assert "is waiting. Go back and let them in" in text(refused)
+    assert (event.session.places.count(), event.session.places.attended().get().person) == (2, cast.sbm)
+
+
+def test_a_full_event_gets_no_more_places_before_its_start(cast, plan, now):
+    event = plan(maximum="1", programme="")
+    actions.book(event, [], by=cast.member)
+    now.move_to(UNDER_WAY - timedelta(hours=1))
+
+    with pytest.raises(ValidationError, match="Every place is taken"):
+        actions.add_walk_in(event, name="Tia Shah", school=None, by=cast.organiser)
