@@ -21,7 +21,7 @@ Split = SharedInvoice.Split
 SEVERAL = "several"
 AMOUNTS_AND_DAY = ["net_pence", "vat_pence", "subsidy_net_pence", "weights_on"]
 """What a shared invoice keeps beside the fields of its form."""
-TWO_YEARS = re.compile(r"(?<![\d/])(?:20)?(\d\d)[/–-](?:20)?(\d\d)(?![\d/])")
+TWO_YEARS = re.compile(r"(?<![\d/–-])(?:20)?(\d\d)[/–-](?:20)?(\d\d)(?![\d/–-])")
 """Such as 2027/28 or 27-28, but not part of a date."""
 FOR_ANY_GROUP = [
     "title",

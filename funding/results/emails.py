@@ -24,7 +24,8 @@ def disagreed(request, disagreement, *, by):
 
 
 def answered(request, disagreement, *, by):
-    """The school, and whoever disagreed unless they have left it. Whoever runs the panel reads if it decides again."""
+    """The school, and whoever disagreed unless they have left it. If the panel is to decide again, also whoever
+    runs it, in their summary."""
     to = set(members.budget_holders([request.school]))
     if disagreement.person.has_perm(Permission.FUNDING_WRITE, request):
         to.add(disagreement.person)

@@ -59,7 +59,7 @@ def added(decision, schools, *, by):
 
 
 def corrected(decision, before, schools, *, by):
-    """The same about the new words of a decision."""
+    """Ask the people of `schools`, which weren't there, about the new words. The others read of it in their summary."""
     line = f"{by} corrected this decision. It said: {before}"
     _ask("meetings/decisions/emails/corrected", decision, schools, line_for_others=line, before=before, by=by)
 

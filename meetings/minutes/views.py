@@ -101,7 +101,7 @@ def _check_may_be_saved(line, do, minutes):
         raise ValidationError(REMOVED_FOR_GOOD if is_sent else REMOVED)
     if line.is_a_correction and do != "save":
         raise ValidationError("Save your correction first, or press “Leave it as it is”.")
-    if line.is_a_correction and not line.is_known_to_be_late:
+    if line.is_a_correction and not line.has_late_warning:
         raise ValidationError(JUST_GONE_OUT)
 
 

@@ -56,7 +56,7 @@ class DraftLine:
         return bool(minutes and minutes.sent_at and self.form.has_changed())
 
     @property
-    def is_known_to_be_late(self):
+    def has_late_warning(self):
         """Whether the page that sent it said that the minutes have gone out."""
         return "late" in self.form.data
 
@@ -87,7 +87,7 @@ class DraftLine:
             if self.row:
                 self._actions.change(self.row, **self.form.cleaned_data, by=by)
             else:
-                record = self._actions.add_late if self.is_known_to_be_late else self._actions.record
+                record = self._actions.add_late if self.has_late_warning else self._actions.record
                 self.row = record(self.item.meeting, item=self.item, **self.form.cleaned_data, by=by)
                 saved_as = f"{self.name.partition('-')[0]}-{self.item.pk}-{self.row.pk}"
                 if "-new" in self.name:

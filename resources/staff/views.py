@@ -312,7 +312,7 @@ def stop_sharing(request, shared):
         shared,
         lambda last_day: actions.stop(shared, last_day=last_day, by=request.user),
         is_agreed=any(each.agreed_at for each in shared.schools.all()),
-        deleted="Times that aren’t agreed, or haven’t begun, are deleted. With none left, we delete the whole entry",
+        deleted="Times that aren’t agreed, or begin after the last day, are deleted. With none left, so is the price",
         title=f"Stop sharing {shared.name}",
         done=lambda is_kept: "Saved." if is_kept else f"We’ve deleted the price and timetable of {shared.name}.",
         back=reverse("resources:shared_staff", args=[shared.group.slug]) if is_in_group else "home",

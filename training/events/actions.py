@@ -135,12 +135,10 @@ def why_not_changed(event):
 
 
 def why_not_cancelled(event):
-    """Why `event` can't be cancelled; empty if it can. It can until its end, while nobody has come."""
-    if event.course.cancelled_at or not (event.is_published and event.session.has_begun):
-        return event.why_closed
-    if event.session.places.attended().exists():
+    """Why `event` can't be cancelled; empty if it can: until its end, unless it has begun and people have come."""
+    if event.is_under_way and event.session.places.attended().exists():
         return "People have come to this event, so it can no longer be cancelled."
-    return event.why_closed if event.session.is_over else ""
+    return why_not_changed(event)
 
 
 @transaction.atomic

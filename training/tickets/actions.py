@@ -164,10 +164,10 @@ def add_walk_in(event, *, name, school, by):
 
 
 def _refuse_known_person(event, name, school, *, by):
-    """They would count twice."""
+    """They would count twice. Someone who waits can be let in only while the event is under way."""
     if comparable(name) == comparable(str(by)):
         raise ValidationError({"name": OWN_TICKET})
-    for ticket in event.tickets.confirmed().for_page():
+    for ticket in (event.tickets.confirmed() if event.is_under_way else event.tickets.with_place()).for_page():
         if comparable(name) == comparable(str(ticket)) and (not ticket.place or ticket.place.school in (school, None)):
             where = "has booked. Go back and check them in" if ticket.place else "is waiting. Go back and let them in"
             raise ValidationError({"name": f"{ticket} {where}"})
@@ -211,26 +211,28 @@ def let_in(ticket, *, instead_of=None, by):
         raise ValidationError(f"{ticket} already has a place.")
     if not event.is_under_way:
         raise ValidationError(NOT_UNDER_WAY)
-    if instead_of:
-        _take_place_of(_locked(instead_of))
-    elif event.session.places.count() >= event.course.maximum:
+    old = instead_of and _take_place_of(_locked(instead_of))
+    if not old and event.session.places.count() >= event.course.maximum:
         raise ValidationError("The last free place has just gone. Go back, and let them in again.")
     ticket.place = _place_for(ticket, event)
     ticket.save()
-    emails.place_added_or_removed(ticket.place, event)
+    if not old or old.school_id != ticket.place.school_id:
+        for place in filter(None, [old, ticket.place]):
+            emails.place_added_or_removed(place, event)
     check_in(ticket, has_come=True, by=by)
     fill(event, but=ticket)
 
 
 def _take_place_of(absent):
+    """Put `absent` on the waiting list. Returns the place that they had, which is deleted."""
     if not absent.place or absent.place.attendance:
         raise ValidationError({"instead_of": f"{absent} has been checked in or has no place. Choose someone else"})
     place, absent.place = absent.place, None
     absent.save()
     absent.choices.update(is_waiting=True)
     place.delete()
-    emails.place_added_or_removed(place, absent.event)
     emails.place_passed_on(absent)
+    return place
 
 
 def turn_away(event):

@@ -21,6 +21,7 @@ __all__ = ["now"]
         ("Fee for 2027–2028", True),
         ("Fee for 2026/27, as in 2025/26", False),
         ("Fee, due 10/11/2027", False),
+        ("Fee, due 10-11-2026", False),
         ("Fee (minute 14/26)", False),
     ],
 )

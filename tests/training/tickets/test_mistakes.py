@@ -30,6 +30,11 @@ def on_the_day(cast, now, sign_in):
     return begun
 
 
+def share_by_places(cast, event):
+    cost = {"net_pence": 900_00, "vat_pence": 0, "invoiced_on": event.course.opened_at.date()}
+    share_cost(event.course, split=BOOKED, payer=cast.brook_lane, **cost, by=cast.organiser)
+
+
 def change(client, event, **typed):
     return press(client, client.get(page("change_event", event)), **typed)
 
@@ -126,8 +131,7 @@ def test_three_who_walk_in_at_once_are_all_recorded_though_it_is_full(cast, even
 
 def test_whoever_shared_the_cost_hears_once_that_the_people_changed(cast, event, choices, news_to):
     ticket = actions.book(event, choices[1:], by=cast.member)
-    cost = {"net_pence": 900_00, "vat_pence": 0, "invoiced_on": event.course.opened_at.date()}
-    share_cost(event.course, split=BOOKED, payer=cast.brook_lane, **cost, by=cast.organiser)
+    share_by_places(cast, event)
 
     actions.cancel(ticket)
     actions.book(event, choices[1:], by=cast.sbm)
@@ -220,3 +224,26 @@ def test_a_full_event_gets_no_more_places_before_its_start(cast, plan, now):
 
     with pytest.raises(ValidationError, match="Every place is taken"):
         actions.add_walk_in(event, name="Tia Shah", school=None, by=cast.organiser)
+
+
+def test_someone_who_waited_and_came_is_recorded_afterwards(cast, plan, now):
+    event = plan(maximum="1", programme="")
+    for person in (cast.member, cast.sbm):
+        actions.book(event, [], by=person)
+    now.move_to(event.session.ends_at)
+
+    actions.add_walk_in(event, name=str(cast.sbm), school=cast.moss_bank, by=cast.organiser)
+
+    assert places_by_school(event.course, ATTENDED) == {cast.moss_bank: 1}
+
+
+@pytest.mark.parametrize(("who", "is_told"), [("sbm", False), ("lender", True)])
+def test_a_place_that_is_passed_on_matters_to_the_cost_if_it_changes_school(cast, plan, now, news_to, who, is_told):
+    event = plan(maximum="1", programme="")
+    absent, waiting = (actions.book(event, [], by=person) for person in (cast.member, getattr(cast, who)))
+    share_by_places(cast, event)
+    now.move_to(UNDER_WAY)
+
+    actions.let_in(waiting, instead_of=absent, by=cast.organiser)
+
+    assert any("after the cost was shared" in line for line in news_to(cast.organiser)) == is_told
