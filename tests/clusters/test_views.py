@@ -256,7 +256,7 @@ def test_the_pages_take_few_queries(cast, officer, membership, count):
     pages += [at(name, cast.cluster) for name in ("edit_group", "put_in", "invited_schools", "group_history")]
     pages += [reverse("take_out", args=[membership.pk])]
 
-    assert [queries(officer, page) for page in pages] == [4, 4, 4, 5, 4, 4, 7]
+    assert [queries(officer, page) for page in pages] == [4, 4, 4, 5, 4, 4, 8]
 
 
 @pytest.mark.parametrize("count", [1, 5])

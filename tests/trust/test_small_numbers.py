@@ -38,7 +38,7 @@ def answer(cast, audit):
 def test_only_organisers_see_the_result_of_two_answers(cast, audit, answer, sign_in, news_to):
     answer(cast.moss_bank, cast.brook_lane)
 
-    audits.close(audit)
+    audits.close(audit, by=cast.officer)
 
     organiser, officer = (words(sign_in(each).get(audit.get_absolute_url())) for each in (cast.organiser, cast.officer))
     assert "What is needed most" in organiser
@@ -54,7 +54,7 @@ def test_a_school_that_converts_counts_once_in_an_audit(cast, audit, answer, now
     if answers_again:
         answer(academy)
 
-    audits.close(audit)
+    audits.close(audit, by=cast.officer)
 
     assert [(theme.text, theme.schools) for theme in audit.themes.ranked()] == [("Staff conduct", 3)]
     assert Needs(cast.cluster, 2026).called("Staff conduct").among_first == 3

@@ -40,7 +40,7 @@ def test_nothing_is_awarded_to_a_request_that_was_rewritten_at_the_same_sum(cast
 
     assert "The request has changed" in words(response)
     assert not FundingRequest.objects.get().decided_at
-    press(organiser, response)
+    press(organiser, press(organiser, response), "save")
     assert FundingRequest.objects.get().reason == "A good plan"
 
 
