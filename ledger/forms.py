@@ -21,7 +21,7 @@ Split = SharedInvoice.Split
 SEVERAL = "several"
 AMOUNTS_AND_DAY = ["net_pence", "vat_pence", "subsidy_net_pence", "weights_on"]
 """What a shared invoice keeps beside the fields of its form."""
-TWO_YEARS = re.compile(r"(?<![\d/–-])(?:20)?(\d\d)[/–-](?:20)?(\d\d)(?![\d/–-])")
+SCHOOL_YEAR = re.compile(r"(?<![\d/–-])(?:20)?(\d\d)[/–-](?:20)?(\d\d)(?![\d/–-])")
 """Such as 2027/28 or 27-28, but not part of a date."""
 FOR_ANY_GROUP = [
     "title",
@@ -178,7 +178,7 @@ class InvoiceForm(SharesForm, forms.ModelForm):
     def clean_title(self):
         title = " ".join(self.cleaned_data["title"].split())
         fee = getattr(self.instance, "fee", None) if self.instance.pk and self.instance.is_fee else None
-        named = [int(first) for first, second in TWO_YEARS.findall(title) if int(second) == int(first) + 1]
+        named = [int(first) for first, second in SCHOOL_YEAR.findall(title) if int(second) == int(first) + 1]
         if fee and named and fee.year % 100 not in named:  # that year could be collected twice
             raise forms.ValidationError(
                 f"This is the {fee.school_year} fee. For another year, withdraw it and collect again"

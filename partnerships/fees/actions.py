@@ -88,7 +88,7 @@ def bill_of(partnership, year):
     memberships = [each for each in lately if not each.is_over]
     closed = [each.school for each in lately if each.is_over and each.ended_with_school]
     today = {each.school for each in memberships if not each.is_to_come}
-    staying = [each for each in memberships if not each.ends_on or each.ends_on > date(year, 9, 1)]
+    staying = [each for each in memberships if _stays_for(year, each)]
     in_year = dict.fromkeys(
         each.school for each in staying if not each.is_to_come or each.starts_on < date(year + 1, 9, 1)
     )
@@ -129,7 +129,7 @@ def not_charged(fee, memberships):
     it, even under an old name. Leaves out those that go before its year begins."""
     collected_on = timezone.localdate(fee.collected_at)
     later = [each for each in memberships if collected_on <= each.starts_on and not (each.is_to_come or each.is_over)]
-    joined = [each.school for each in later if _stays_for(fee, each) and fee.applies_to(each.school)]
+    joined = [each.school for each in later if _stays_for(fee.year, each) and fee.applies_to(each.school)]
     if not joined:
         return []
     charged = set(Share.objects.with_corrections(fee.invoice).values_list("school", flat=True))
@@ -141,14 +141,15 @@ def not_charged(fee, memberships):
 def gone_by_its_year(fee, memberships):
     """The members, of the partnership's `memberships`, that pay something of `fee` and will have left when its year
     begins. Not those that close: an academy may stay under another name."""
-    staying = {each.school for each in memberships if _stays_for(fee, each) or each.ended_with_school}
+    staying = {each.school for each in memberships if _stays_for(fee.year, each) or each.ended_with_school}
     if not (gone := {each.school for each in memberships} - staying):
         return []
     return [school for school, share in shares_now(fee.invoice).items() if share.net_pence and school in gone]
 
 
-def _stays_for(fee, membership):
-    return not membership.ends_on or membership.ends_on > date(fee.year, 9, 1)
+def _stays_for(year, membership):
+    """Whether `membership` won't have ended when the school year `year` begins."""
+    return not membership.ends_on or membership.ends_on > date(year, 9, 1)
 
 
 def years_to_collect(partnership):

@@ -255,8 +255,8 @@ class Contract(Dated, models.Model):
             return max(today, self.starts_on)
         since = dict(self.group.memberships.current().values_list("school", "starts_on"))
         # Memberships of its first month may only say when the group began to use the portal.
-        all_in_on = min(min(since.values(), default=today) + LATE, recorded_on)
-        came_later = {school: day for school, day in since.items() if day > all_in_on}
+        first_members_until = min(min(since.values(), default=today) + LATE, recorded_on)
+        came_later = {school: day for school, day in since.items() if day > first_members_until}
         year_began = self.year_of(today)[0]
         days = {max(filter(None, [year_began, each.opened_on, came_later.get(each.pk)])) for each in schools}
         return days.pop() if len(days) == 1 else None

@@ -104,10 +104,10 @@ def away(absence, *, by, is_back=False):
     """Each school that the person doesn't come to learns who covers, or where to ask for someone. What a school itself
     says, its leaders and the employer read in their summary, unless it's about the next few days."""
     shared = absence.shared
+    day = absence.starts_on if absence.last_day >= timezone.localdate() else None
     if absence.school_id != shared.employer_id:
         line = f"{by} has withdrawn this: {absence}" if is_back else f"{absence.school} says: {absence}"
         to = members.budget_holders([shared.employer, absence.school])
-        day = absence.starts_on if absence.last_day >= timezone.localdate() else None
         if shared.person and day:
             to = [*to, shared.person]  # who would otherwise travel there
         outbox.tell(line, to=to, about=shared, must_act=True, day=day, by=by)
@@ -117,7 +117,6 @@ def away(absence, *, by, is_back=False):
             outbox.tell(line, to=guests, about=shared, must_act=True, day=day, by=by)
         return
     line = f"{by} recorded that you’re {'no longer ' if is_back else ''}{absence}"
-    day = absence.starts_on if absence.last_day >= timezone.localdate() else None
     outbox.tell(line, to=filter(None, [shared.person]), about=shared, must_act=True, day=day, by=by)
     missed = {}
     for visit in visits(shared, absence.starts_on, absence.last_day):

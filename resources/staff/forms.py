@@ -194,7 +194,7 @@ class LastDayForm(forms.Form):
         return day
 
 
-class OtherLastDayForm(SharedForm, forms.Form):
+class ChangeLastDayForm(SharedForm, forms.Form):
     """Another last day, also a later one, while no school has agreed."""
 
     last_day = DateField(label="Last day", validators=[refuse_unlikely])

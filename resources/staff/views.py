@@ -21,7 +21,7 @@ from resources.models import Absence, SharedPerson, SharingSchool, WeeklyTime
 from resources.prices import amount
 from resources.schools import own_schools, schools_that_share
 from resources.staff import absences, actions
-from resources.staff.forms import AwayForm, LastDayForm, OtherLastDayForm, PriceForm, ShareForm, WeeklyTimeForm
+from resources.staff.forms import AwayForm, ChangeLastDayForm, LastDayForm, PriceForm, ShareForm, WeeklyTimeForm
 from resources.staff.timetable import AWAY, Total, coming_months, unknown_terms, visits
 
 COMING_UP = 8
@@ -144,7 +144,7 @@ def change_last_day(request, shared):
     """Correct the last day while no school has agreed to it."""
     return form_page(
         request,
-        OtherLastDayForm(request.POST or None, initial={"last_day": shared.last_day}),
+        ChangeLastDayForm(request.POST or None, initial={"last_day": shared.last_day}),
         lambda form: actions.change_last_day(shared, last_day=form.cleaned_data["last_day"], by=request.user),
         title=f"Change the last day for {shared.name}",
         happens=[ASK_AGAIN],
@@ -312,7 +312,7 @@ def stop_sharing(request, shared):
         shared,
         lambda last_day: actions.stop(shared, last_day=last_day, by=request.user),
         is_agreed=any(each.agreed_at for each in shared.schools.all()),
-        deleted="Times that aren’t agreed, or begin after the last day, are deleted. With none left, so is the price",
+        deleted="We delete times that aren’t agreed or start after the last day. If none is left, we delete it all",
         title=f"Stop sharing {shared.name}",
         done=lambda is_kept: "Saved." if is_kept else f"We’ve deleted the price and timetable of {shared.name}.",
         back=reverse("resources:shared_staff", args=[shared.group.slug]) if is_in_group else "home",

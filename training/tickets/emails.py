@@ -6,7 +6,7 @@ from training.costs.actions import ATTENDED, BOOKED
 from training.events.calendars import entry_of
 from training.places.emails import changed_since_shared
 
-OTHER_PEOPLE = "The list of people changed"
+PEOPLE_CHANGED = "The list of people changed"
 
 
 def please_confirm(ticket):
@@ -58,14 +58,14 @@ def turned_away(event, tickets):
 def place_added_or_removed(place, event):
     """Whoever can change the shared invoice of `event`, in their summary, if `place` counts in its split."""
     if place.school_id:
-        changed_since_shared(event.course, OTHER_PEOPLE, split=BOOKED, once=True, by=None)
+        changed_since_shared(event.course, PEOPLE_CHANGED, split=BOOKED, once=True, by=None)
         if place.attendance:
             attendance_changed(event)
 
 
 def attendance_changed(event):
     """The same people, if it's split by who came."""
-    changed_since_shared(event.course, OTHER_PEOPLE, split=ATTENDED, once=True, by=None)
+    changed_since_shared(event.course, PEOPLE_CHANGED, split=ATTENDED, once=True, by=None)
 
 
 def _send(template, event, tickets, *, lost=None, in_calendar=False, removes="", **context):

@@ -84,8 +84,10 @@ def _about(item, chosen, at_same_time):
         left = ""
     elif item.is_full and item.pk in chosen:
         left = "You’re on its waiting list" if chosen[item.pk] else "Yours"
+    elif item.is_full and held:
+        left = f"Full: you give up “{held}” and join its waiting list"
     elif item.is_full:
-        left = f"Full: you {f'give up “{held}” and ' if held else ''}join its waiting list"
+        left = "Full: you join its waiting list"
     else:
         left = f"{count(item.capacity - item.taken, 'place')} left"
     return ". ".join(filter(None, [capfirst(item.detail), left]))
