@@ -204,7 +204,7 @@ class Plan:
             return f"{'. '.join(self.joining_later)}. For a school to join earlier, remove it and add it again."
         if leaving := [each for each in self.already if each.ends_on and not each.ended_with_school]:
             said = ". ".join(f"{each.school} leaves on {dates.day(each.ends_on)}" for each in leaving)
-            return f"{said}. For a school to stay, add it from that day."
+            return f"{said}. For a school to stay, choose “Keep it after all” in the list of members."
         return "These schools are already members, or have been invited."
 
     @property
@@ -306,6 +306,17 @@ def take_out(membership, *, ends_on, by):
     history.record(text, by=by, group=group, school=membership.school, about=group)
     if membership.is_over:
         relink_news(membership)
+
+
+@transaction.atomic
+def keep_in(membership, *, by):
+    """Let a member that was to leave stay: at once where `by` may agree for it, or else by an invitation. Raises
+    ValidationError if its `why_not_kept` says so."""
+    group = Group.objects.lock_open(membership.group)
+    membership.refresh_from_db(fields=["ends_on", "ended_with_school"])
+    if membership.why_not_kept:
+        raise ValidationError(membership.why_not_kept)
+    put_in(group, [membership.school], starts_on=membership.ends_on, by=by)
 
 
 @transaction.atomic

@@ -247,6 +247,11 @@ class Group(models.Model):
         return reverse("group", kwargs={"slug": self.slug})
 
     @property
+    def members_url(self):
+        """The page that lists its members."""
+        return reverse("partnerships:membership", args=[self.slug]) if self.is_partnership else self.get_absolute_url()
+
+    @property
     def short_name(self):
         """As its schools say it: "North" for North primary cluster."""
         return self.name.removesuffix(" cluster").removesuffix(" primary")

@@ -1,4 +1,4 @@
-"""Give a group money to award, and change how much it is."""
+"""Give a group money to award, change how much it is, and remove it."""
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -12,9 +12,13 @@ from common import constraints, editing
 from common.money import pounds
 from common.wording import listed
 from funding import emails
+from funding.models import Budget
 from funding.payments.actions import follow_first_day
-from ledger.funds.actions import NOT_ENOUGH, enter, left_in, open_fund, rename
+from ledger.funds.actions import IS_USED, NOT_ENOUGH, close, enter, is_unused, left_in, open_fund, rename
 from ledger.models import Fund
+from outbox import actions as outbox
+
+LOWER_IT = "You can lower the amount instead."
 
 
 @transaction.atomic
@@ -81,6 +85,28 @@ def change(budget, *, seen, by):
         history.record(f"changed {budget}: {listed(rules)}", by=by, group=before.group, about=budget)
         emails.rules_changed(budget, before, listed(rules), by=by)
     return budget
+
+
+@transaction.atomic
+def remove(budget, *, by):
+    """Delete a `budget` that was set up by mistake, with its panels, and take its money out of the fund. Raises
+    ValidationError if `why_not_removed` says so."""
+    budget = Budget.objects.locked(budget)
+    if refusal := why_not_removed(budget):
+        raise ValidationError(refusal)
+    close(budget.fund, pence=budget.amount_pence, text="No money to award after all", by=by)
+    history.record(f"removed {budget}, with {budget.amount} to award", by=by, group=budget.group, about=budget.group)
+    for about in [budget, *budget.panel.all(), *budget.rounds.all()]:
+        outbox.withdraw(about=about)
+    emails.removed(budget, by=by)
+    budget.delete()
+
+
+def why_not_removed(budget):
+    """Why `budget` can't be removed; empty if it can."""
+    if budget.requests.exists():
+        return f"A school has already written a request for this money. {LOWER_IT}"
+    return "" if is_unused(budget.fund, budget.amount_pence) else f"{IS_USED} {LOWER_IT}"
 
 
 def awards_follow(first_day, before):

@@ -55,6 +55,18 @@ def rules_changed(budget, before, rules, *, by):
         _tell_holder(budget, by=by)
 
 
+def who_hears_of_removal(budget):
+    """Whoever runs it, holds the money or is on its panel and, once a panel is planned, all the group's people."""
+    everyone = members.who_is_told(budget.group) if budget.rounds.exists() else []
+    return {*who_runs(budget), *_who_holds(budget), *people_of(budget.panel.still_there()), *everyone}
+
+
+def removed(budget, *, by):
+    """Those people, in their summary."""
+    line = f"{by} removed {budget}, so its {budget.amount} won’t be awarded"
+    outbox.tell(line, to=who_hears_of_removal(budget), about=budget.group, must_act=True, by=by)
+
+
 def to_be_sent(budget, pence, *, by):
     """Whoever holds the money, and whoever records that it has gone."""
     line = f"{pounds(pence)} of awards is to be sent to the schools, and then recorded as paid, unless that’s been done"

@@ -80,8 +80,10 @@ def _to_plan(user):
     undecided."""
     groups = roles_of(user).places_with("group", WHO_MAY[Permission.FUNDING_RUN])
     for budget in Budget.objects.not_ended().without_panel(groups) if groups else ():
-        url = reverse("funding:plan_rounds", args=[budget.pk])
-        yield ToDo("Plan when the panel meets", str(budget), "Plan", url, about=budget.group)
+        text, page = "Plan when the panel meets", "funding:plan_rounds"
+        if budget.has_sent_back:
+            text, page = "Plan a panel for a request that was sent back", "funding:new_round"
+        yield ToDo(text, str(budget), "Plan", reverse(page, args=[budget.pk]), about=budget.group)
     for panel in Round.objects.unfinished(groups) if groups else ():
         budget = panel.budget
         if panel.meeting and panel.meeting.cancelled_at:

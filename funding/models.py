@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from django.contrib.postgres.aggregates import ArrayAgg
 from django.db import models
-from django.db.models import F, Q, Sum
+from django.db.models import Exists, F, OuterRef, Q, Sum
 from django.urls import reverse
 from django.utils import timezone
 
@@ -90,8 +90,13 @@ class BudgetQuerySet(ScopedQuerySet):
         return self.filter(holder=None)
 
     def without_panel(self, groups):
-        """Those of open `groups` for which no panel is planned, though they hold more than a reserve."""
-        rows = self.filter(group__in=groups, group__closed_at=None, amount_pence__gt=F("reserve_pence"), rounds=None)
+        """Those of open `groups` for which no panel is planned, though they hold more than a reserve. Also those whose
+        panels have all closed while a request is back with its school: these have `has_sent_back`."""
+        sent_back = FundingRequest.objects.sent_back().filter(budget=OuterRef("pk"), cant_wait=False)
+        rounds = Round.objects.filter(budget=OuterRef("pk"))
+        rows = self.filter(group__in=groups, group__closed_at=None).annotate(has_sent_back=Exists(sent_back))
+        never_planned = Q(~Exists(rounds), amount_pence__gt=F("reserve_pence"))
+        rows = rows.filter(never_planned | Q(~Exists(rounds.open()), has_sent_back=True))
         return rows.select_related("group").order_by("pk")
 
     def in_year(self, year):

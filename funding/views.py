@@ -13,7 +13,7 @@ from common.pages import form_page
 from common.pagination import page_of
 from common.school_days import year_of
 from common.wording import count, listed
-from funding import actions
+from funding import actions, emails
 from funding.forms import BudgetForm, GiveForm
 from funding.formula import without_figure
 from funding.models import Budget
@@ -81,6 +81,36 @@ def change_budget(request, budget):
         BudgetForm(request.POST or None, instance=budget),
         lambda form: actions.change(form.instance, seen=form.seen, by=request.user),
         title=f"Change {budget}",
+        back=budget,
+    )
+
+
+@requires(Permission.FUNDING_SET, on=Budget)
+def remove_budget(request, budget):
+    """Remove a budget that was set up by mistake."""
+    group, refusal = budget.group, actions.why_not_removed(budget)
+
+    def act(_):
+        actions.remove(budget, by=request.user)
+        return redirect(f"{reverse('funding:group', args=[group.slug])}?all")
+
+    return form_page(
+        request,
+        None,
+        act,
+        title=f"Remove {budget}?",
+        lead=f"Use this if {group} was given {budget.amount} by mistake.",
+        happens=[
+            "The money is taken out of its fund, which is closed and stays in the accounts",
+            "Its panel and the days on which that meets are deleted. Meetings in the diary stay booked",
+            "You can’t undo this, but you can set it up again",
+        ],
+        told=None if refusal else emails.who_hears_of_removal(budget),
+        in_summary=True,
+        refusal=refusal,
+        button="Remove it",
+        stops=True,
+        done=f"{budget} has been removed.",
         back=budget,
     )
 

@@ -39,6 +39,7 @@ urlpatterns = [
     path("area/<slug:code>/governor-groups.csv", governors.governor_groups_csv, name="governor_groups_csv"),
     path("memberships/<int:pk>/leave/", memberships.leave_group, name="leave_group"),
     path("memberships/<int:pk>/end/", memberships.take_out, name="take_out"),
+    path("memberships/<int:pk>/keep/", memberships.keep_in, name="keep_in"),
     path("groups/<slug:slug>/meetings/new/", booking.book, name="book_meeting"),
     path("meetings/away/", away.away, name="away"),
     path("meetings/new/", booking.start_booking, name="start_booking"),

@@ -21,7 +21,7 @@ Split = SharedInvoice.Split
 SEVERAL = "several"
 AMOUNTS_AND_DAY = ["net_pence", "vat_pence", "subsidy_net_pence", "weights_on"]
 """What a shared invoice keeps beside the fields of its form."""
-SCHOOL_YEAR = re.compile(r"(?<![\d/–-])(?:20)?(\d\d)[/–-](?:20)?(\d\d)(?![\d/–-])")
+SCHOOL_YEAR = re.compile(r"(?<![\d/])(?<!\d[–-])(?:20)?(\d\d)[/–-](?:20)?(\d\d)(?![\d/]|[–-]\d)")
 """Such as 2027/28 or 27-28, but not part of a date."""
 FOR_ANY_GROUP = [
     "title",
@@ -87,7 +87,7 @@ class InvoiceForm(SharesForm, forms.ModelForm):
         if like:
             self.fields["file"].help_text = "If the cancelled one had a file, attach it again. The schools can open it"
         if not self.instance.is_fee:
-            self.fields["from_fund"].queryset = self.instance.group.funds.for_listing()
+            self.fields["from_fund"].queryset = self.instance.group.funds.open().for_listing()
         invoice, self.parts, self.payers, self.rows = self.instance, {}, {}, []
         saved = like or (invoice if invoice.pk else None)
         self.was_by_pupils = invoice.pk and invoice.split == Split.PUPILS

@@ -21,6 +21,7 @@ def trail(invoice):
     if decision := original.decision:
         meeting = decision.meeting
         steps.append((meeting.starts_at, str(meeting.group), f"decided: {decision}", original.number))
+        numbers[label_of(decision)] = original.number  # it may have been added or reworded later
     lines = HistoryLine.objects.filter(about__in=numbers).select_related("actor").order_by("pk")
     steps += [(line.at, _who(line), line.text, numbers[line.about]) for line in lines]
     for step in _carried_over(invoices):

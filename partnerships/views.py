@@ -228,7 +228,7 @@ def end_membership(request, membership):
             *leaving.what_stays_after(membership, reader=request.user),
             "Any meetings that it was to host stay booked there until an organiser moves them",
             "Fees and other costs from before stay as they are",
-            "You can’t undo this. To stay after all, it must be added again, and may have to accept an invitation",
+            "Until it has left, you can keep it after all. It may have to accept an invitation to stay",
         ],
         told=actions.who_is_told([school])[school.pk],
         in_summary=True,

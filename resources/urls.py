@@ -45,6 +45,7 @@ urlpatterns = [
     path("staff/<int:pk>/add/", staff.add_weekly_time, name="add_weekly_time"),
     path("staff/<int:pk>/ask/", staff.ask_to_share, name="ask_to_share"),
     path("staff/<int:pk>/away/", staff.be_away, name="be_away"),
+    path("staff/<int:pk>/name/", staff.correct_name, name="correct_name"),
     path("staff/<int:pk>/price/", staff.change_price, name="change_price"),
     path("staff/<int:pk>/last-day/", staff.change_last_day, name="change_last_day"),
     path("staff/<int:pk>/stop/", staff.stop_sharing, name="stop_sharing"),

@@ -15,6 +15,8 @@ from clusters.permissions.table import GROUP_ROLES, Role
 from common import constraints, dates
 from outbox import actions as outbox
 
+NOT_YOUR_OWN = "You can’t change your own access. Ask the chair or another organiser."
+
 
 @transaction.atomic
 def give(grant, *, email="", name="", by):
@@ -54,6 +56,23 @@ def resend(grant, *, by):
     _withdraw_links(grant)
     history.record(f"invited {_in_history(grant)} again to read {grant.subject}", by=by, group=group, about=grant)
     _invite(grant, by=by)
+
+
+@transaction.atomic
+def change_last_day(grant, *, ends_on, by):
+    """Let `grant` run until the day before `ends_on`, or for good if that is None, and tell those who have it. Raises
+    ValidationError for a closed group, for one's own access, and once it is over."""
+    group = Group.objects.lock_open(grant.group)
+    grant = _locked_unless_over(grant)
+    if grant.to_person == by:
+        raise ValidationError(NOT_YOUR_OWN)
+    if grant.ends_on == ends_on:
+        return  # a second press
+    grant.ends_on = ends_on
+    constraints.save(grant)
+    until = f"until {dates.day(grant.last_day)}" if ends_on else "with no end date"
+    history.record(f"let {_in_history(grant)} read {grant.subject}, {until}", by=by, group=group, about=grant)
+    emails.last_day_changed(grant, _readers(grant), until, by=by)
 
 
 @transaction.atomic

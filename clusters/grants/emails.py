@@ -12,10 +12,23 @@ from outbox import actions as outbox
 
 def given_by_colleague(grant, *, by):
     """The others who could stop it hear of it. It goes on after `by` has left."""
+    _tell_colleagues(grant, "", by=by)
+
+
+def last_day_changed(grant, people, until, *, by):
+    """The same people, and the `people` who have it."""
+    _tell_colleagues(grant, f" {until}", by=by)
+    people = [person for person in people if person.has_joined]
+    who = f"Your group {grant.to_group}" if grant.to_group else "You"
+    line = f"{who} can now read {grant.subject} {until}: {by} changed it"
+    outbox.tell(line, to=people, about=grant.group, must_act=not grant.to_group, by=by)
+
+
+def _tell_colleagues(grant, until, *, by):
     to = people_with(WHO_MAY[Permission.GRANT_GIVE], on=grant.group)
     url = reverse("clusters:grants", args=[grant.group.slug])
-    reader = grant.to_group or "someone from outside the group"
-    outbox.tell(f"{by} let {reader} read its {grant.what}", to=to, about=grant.group, url=url, must_act=True, by=by)
+    line = f"{by} let {grant.to_group or 'someone from outside the group'} read its {grant.what}{until}"
+    outbox.tell(line, to=to, about=grant.group, url=url, must_act=True, by=by)
 
 
 def given_to_group(grant, people, *, by):

@@ -1,4 +1,4 @@
-"""The form by which a group lets others read what it keeps to itself."""
+"""The forms by which a group lets others read what it keeps to itself."""
 
 from datetime import timedelta
 
@@ -11,10 +11,34 @@ from common.forms import Choice, DateField, EmailField
 from common.validators import refuse_invisible, refuse_links, refuse_unlikely
 
 
-class GrantForm(forms.ModelForm):
-    """Who may read what of the grant's group, and until when: `matched`, the group beside it, or one person."""
+class LastDayForm(forms.Form):
+    """Until when someone may read."""
 
     marks_optional = False
+
+    last_on = DateField(
+        label="Until which day?",
+        called="the last day",
+        required=False,
+        validators=[refuse_unlikely],
+        help_text="Leave this empty if there’s no end date. You can stop it at any time",
+    )
+
+    def clean_last_on(self):
+        day = self.cleaned_data["last_on"]
+        if day and day < timezone.localdate():
+            raise ValidationError("The last day must be today or later")
+        return day
+
+    @property
+    def ends_on(self):
+        """The day after the last; None if there is none."""
+        last = self.cleaned_data.get("last_on")
+        return last and last + timedelta(days=1)
+
+
+class GrantForm(LastDayForm, forms.ModelForm):
+    """Who may read what of the grant's group, and until when: `matched`, the group beside it, or one person."""
 
     reader = forms.ChoiceField(label="Who can read it?", widget=forms.RadioSelect)
     name = forms.CharField(
@@ -24,13 +48,6 @@ class GrantForm(forms.ModelForm):
         label="Their email address",
         required=False,
         help_text="If they haven’t joined the portal, they are invited",
-    )
-    last_on = DateField(
-        label="Until which day?",
-        called="the last day",
-        required=False,
-        validators=[refuse_unlikely],
-        help_text="Leave this empty if there’s no end date. You can stop it at any time",
     )
     field_order = ["reader", "name", "email", "what"]
 
@@ -51,16 +68,10 @@ class GrantForm(forms.ModelForm):
             self.initial["reader"] = "person"
         self.fields["what"].choices = Grant.What.choices
 
-    def clean_last_on(self):
-        day = self.cleaned_data["last_on"]
-        if day and day < timezone.localdate():
-            raise ValidationError("The last day must be today or later")
-        return day
-
     def clean(self):
         """Fill in the grant. One person is named in full; a group needs no name."""
-        cleaned, last = super().clean(), self.cleaned_data.get("last_on")
-        self.instance.ends_on = last and last + timedelta(days=1)
+        cleaned = super().clean()
+        self.instance.ends_on = self.ends_on
         if cleaned.get("reader") not in (None, "person"):
             self.instance.to_group = self.matched
             if cleaned.get("name") or cleaned.get("email"):

@@ -3,7 +3,7 @@
 from django.urls import reverse
 
 from clusters.grants import actions
-from clusters.grants.forms import GrantForm
+from clusters.grants.forms import GrantForm, LastDayForm
 from clusters.models import Grant, Group
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
@@ -55,6 +55,24 @@ def invite_reader_again(request, grant):
         button="Send the invitation again",
         refusal=f"This ended on {dates.day(grant.ends_on)}." if grant.is_over else grant.group.why_closed,
         done="The invitation is on its way.",
+        back=reverse("clusters:grants", args=[grant.group.slug]),
+        back_name="Who else can see this",
+    )
+
+
+@requires(Permission.GRANT_GIVE, on=Grant)
+def change_grant(request, grant):
+    """Let it run longer, or end it sooner."""
+    own = actions.NOT_YOUR_OWN if grant.to_person == request.user else ""
+    until = f"until {dates.day(grant.last_day)}" if grant.ends_on else "with no end date"
+    return form_page(
+        request,
+        LastDayForm(request.POST or None, initial={"last_on": grant.ends_on and grant.last_day}),
+        lambda form: actions.change_last_day(grant, ends_on=form.ends_on, by=request.user),
+        title=f"Change the last day for {grant.reader}",
+        lead=f"They were given access to {grant.subject} {until}.",
+        happens=["They, and your group’s chair and organisers, see it in their daily summary"],
+        refusal=f"This ended on {dates.day(grant.ends_on)}." if grant.is_over else grant.group.why_closed or own,
         back=reverse("clusters:grants", args=[grant.group.slug]),
         back_name="Who else can see this",
     )

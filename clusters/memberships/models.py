@@ -33,6 +33,10 @@ class MembershipQuerySet(DatedQuerySet, ScopedQuerySet):
     def of_partners(self):
         return self.exclude(school__kind=School.Kind.SCHOOL)
 
+    def of_clusters(self):
+        """Those of clusters that are open."""
+        return self.filter(group__kind="cluster", group__closed_at=None)
+
     def of_partnerships(self):
         return self.filter(group__kind="partnership")
 
@@ -135,6 +139,15 @@ class Membership(Dated, models.Model):
     def planned_end(self):
         """What `ends_on` would be if its school had neither closed nor been followed by another."""
         return self.would_end_on if self.ended_with_school else self.ends_on
+
+    @property
+    def why_not_kept(self):
+        """Why its end can't be taken back; empty if it can. Needs `school`."""
+        if self.is_over:
+            return f"{self.school} has already left. You can add it again."
+        if self.ended_with_school:
+            return f"{self.school} is leaving because it closes, or another school takes its place."
+        return "" if self.ends_on else f"{self.school} isn’t leaving."
 
 
 class OwnMembership(Membership):

@@ -64,6 +64,32 @@ def why_not_led(partner, group, *, by):
 
 
 @transaction.atomic
+def correct(partner, group, *, seen, by):
+    """Keep the name and kind set on `partner`, a member of `group`, since its version `seen`. Raises ValidationError if
+    `why_not_corrected` says so, and editing.Overtaken."""
+    Group.objects.lock_open(group)
+    stored = editing.claim(partner, seen=seen)
+    if refusal := why_not_corrected(stored, group):
+        raise ValidationError(refusal)
+    if (partner.name, partner.kind) != (stored.name, stored.kind):
+        if partner.name != stored.name:
+            partner.told_apart_by = ""  # that was for its old name
+        with constraints.checked(School):
+            partner.save(update_fields=["name", "kind", "told_apart_by", "version"])
+        before, now = (f"{each.name} ({each.get_kind_display()})" for each in (stored, partner))
+        history.record(f"corrected {before} to {now}", by=by, group=group, school=partner)
+
+
+def why_not_corrected(partner, group):
+    """Why those who look after `group` can't change the name or kind of `partner`; empty if they can. Others may know
+    it by that name, and its kind decides about VAT."""
+    is_known = partner.register_number or partner.local_name or members.is_known_outside(partner, group)
+    if is_known or partner.posts.accepted().exists():
+        return f"Others already know {partner}. Its leader or a governance officer can give it a name used locally."
+    return ""
+
+
+@transaction.atomic
 def change_address(partner, *, seen, by):
     """Keep the address and phone number set on `partner` since its version `seen`. Raises editing.Overtaken."""
     stored = editing.claim(partner, seen=seen)

@@ -96,10 +96,7 @@ class PartnerForm(forms.Form):
 
     def clean_name(self):
         """The name without spare spaces, unless a school, a member or the list has it."""
-        name = " ".join(self.cleaned_data["name"].split())
-        refuse_invisible(name)
-        refuse_account_numbers(name)
-        refuse_name_of_school(name, School.objects.of_authority(self.group.authority))
+        name = _clean_name(self.cleaned_data["name"], self.group.authority)
         found = name and members.member_schools(self.group).called(name).first()
         if found and self.data.get("namesake") != str(found.pk):  # choosing that member adds it again after notice
             raise ValidationError(f"{found} is already a member")
@@ -134,6 +131,40 @@ class PartnerForm(forms.Form):
         said = self.cleaned_data
         leader = (said["leader_name"], said["leader_email"]) if said["leader_email"] else None
         return {"partner": said["organisation"], "starts_on": said["starts_on"], "leader": leader}
+
+
+class NameAndKindForm(SharedForm, forms.ModelForm):
+    """What a partner in `group` is called, and what it is."""
+
+    name = forms.CharField(max_length=200, validators=[refuse_links], error_messages={"required": "Enter its name"})
+    kind = forms.ChoiceField(label="What sort of organisation it is", choices=School.Kind.choices[1:])
+
+    class Meta:
+        model = School
+        fields = ["name", "kind"]
+
+    def __init__(self, *args, group, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.group = group
+
+    def clean_name(self):
+        """The name without spare spaces, unless a school, a member or another organisation of its council has it."""
+        partner, fellows = self.instance, members.member_schools(self.group)
+        name = _clean_name(self.cleaned_data["name"], partner.authority)
+        refuse_name_of_school(name, fellows)  # they may be of another council
+        others = (fellows, School.objects.of_authority(partner.authority))
+        if name != partner.name and any(each.other_than(partner).called(name).exists() for each in others):
+            raise ValidationError("There’s already an organisation with this name")
+        return name
+
+
+def _clean_name(typed, authority):
+    """The name of a partner without spare spaces. Raises ValidationError if it could mislead."""
+    name = " ".join(typed.split())
+    refuse_invisible(name)
+    refuse_account_numbers(name)
+    refuse_name_of_school(name, School.objects.of_authority(authority))
+    return name
 
 
 class PostalAddressForm(SharedForm, forms.ModelForm):

@@ -1,11 +1,10 @@
 """Pages that put partners in groups, and say who leads them and where they are."""
 
-from django.urls import reverse
 from django.utils import timezone
 
 from clusters.models import Group, Membership, School
 from clusters.partners import actions
-from clusters.partners.forms import LeaderForm, PartnerForm, PostalAddressForm
+from clusters.partners.forms import LeaderForm, NameAndKindForm, PartnerForm, PostalAddressForm
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from clusters.permissions.two_step import as_strict_as
@@ -37,7 +36,8 @@ def add_partner(request, group):
         refusal=group.why_closed,
         button="Add it",
         done=done,
-        back=_members_of(group),
+        back=group.members_url,
+        back_name=str(group),
     )
 
 
@@ -55,7 +55,25 @@ def invite_leader(request, membership):
         refusal=group.why_closed or actions.why_not_led(partner, group, by=request.user),
         button="Send the invitation",
         done="The invitation is on its way.",
-        back=_members_of(group),
+        back=group.members_url,
+        back_name=str(group),
+    )
+
+
+@as_strict_as(Permission.GROUP_INVITE_PEOPLE)
+@requires(Permission.GROUP_INVITE_SCHOOLS, on=Membership.objects.of_partners().for_guard())
+def correct_partner(request, membership):
+    """Correct the name or kind of a partner that is a member by name only."""
+    group, partner = membership.group, membership.school
+    return form_page(
+        request,
+        NameAndKindForm(request.POST or None, instance=partner, group=group),
+        lambda form: actions.correct(form.instance, group, seen=form.seen, by=request.user),
+        title=f"Correct {partner}",
+        lead="Use this for a mistake. If another organisation takes its place, add that one instead.",
+        refusal=group.why_closed or actions.why_not_corrected(partner, group),
+        back=group.members_url,
+        back_name=str(group),
     )
 
 
@@ -72,8 +90,3 @@ def partner_address(request, partner):
         done="The address is saved.",
         back=partner,
     )
-
-
-def _members_of(group):
-    """The page that lists the members of `group`."""
-    return reverse("partnerships:membership", args=[group.slug]) if group.is_partnership else group

@@ -12,7 +12,7 @@ from common.money import pounds
 from common.wording import count
 from funding.models import Budget, FundingRequest, PanelMember, Remark, Vote
 from funding.panel import emails
-from funding.panel.seats import count_votes, may_record, seats_of, why_not_decided_by
+from funding.panel.seats import count_votes, may_record, may_take_back, seats_of, why_not_decided_by
 from funding.payments.actions import promise
 from funding.requests.names import refuse_identifiers
 from ledger.funds.actions import NOT_ENOUGH, left_in
@@ -114,10 +114,29 @@ def declare(request, *, person, interest, by):
     request = _locked_undecided(request)
     seat = _seat_of(person, request, by=by)
     refuse_identifiers(interest)
+    if seat.vote and seat.vote.interest:
+        return  # who recorded it first decides who can take it back
     said = {"is_for": None, "score": None, "interest": interest}
     _keep_vote(request, person, said, by=by)
     if seat.member.awards_reserve and not seat.interest:
         emails.stood_aside([FundingRequest.objects.locked(request)])  # with this vote
+
+
+@transaction.atomic
+def take_back(request, *, person, by):
+    """Remove the vote or the interest of `person`, which was recorded by mistake. Raises ValidationError unless
+    `may_take_back` allows it."""
+    request = _locked_undecided(request)
+    seat = _seat_of(person, request, by=by)
+    if seat.vote is None:
+        return  # a second press
+    if not may_take_back(by, seat, records=may_record(by, request)):
+        raise ValidationError("You can’t take this back.")
+    seat.vote.delete()
+    if seat.vote.interest:
+        text = f"took back that a member of the panel has an interest in a request of {request.school}"
+        history.record(text, by=by, group=request.budget.group, about=request)
+    emails.taken_back(seat.vote, request, by=by)
 
 
 def _keep_vote(request, person, said, *, by):

@@ -2,7 +2,7 @@
 
 from clusters.emails import tell_members
 from funding.emails import nobody_decides, people_of, who_asks, who_runs
-from funding.panel.seats import who_awards_reserve
+from funding.panel.seats import who_awards_reserve, why_no_part
 from funding.payments.emails import award_changed
 from outbox import actions as outbox
 
@@ -28,6 +28,17 @@ def remarked(request, *, by):
     line = f"{by} wrote a question or an answer on a request from {request.school}"
     wrote = people_of(request.budget.panel.accepted().filter(person__in=request.remarks.values("person")))
     tell_members(line, to={*who_asks(request), *who_runs(request.budget), *wrote}, about=request.budget, by=by)
+
+
+def taken_back(vote, request, *, by):
+    """Its person, in their summary. Of an interest that they had declared themselves, whoever runs the panel."""
+    said = {"about": request, "title": request.title_for_news, "must_act": True, "by": by}
+    if vote.interest and vote.person == by:
+        runs = [each for each in who_runs(request.budget) if not why_no_part(each, request)]
+        outbox.tell(f"{by} has no interest in this after all, and takes part again", to=runs, **said)
+    else:
+        what = "that you have an interest" if vote.interest else "your vote"
+        outbox.tell(f"{by} took back {what}. You can vote until it’s decided", to=[vote.person], **said)
 
 
 def stood_aside(requests):

@@ -90,6 +90,27 @@ class InterestForm(forms.Form):
             self.fields["person"].empty_label = None
 
 
+class TakeBackForm(forms.Form):
+    """Whose vote or interest, of those of `seats`, was a mistake."""
+
+    person = forms.ModelChoiceField(
+        User.objects.none(),
+        label="Which one?",
+        widget=forms.RadioSelect,
+        error_messages={"required": "Choose which one to take back", "invalid_choice": "That one has already gone"},
+    )
+
+    def __init__(self, *args, seats, **kwargs):
+        super().__init__(*args, **kwargs)
+        people = [seat.member.person_id for seat in seats]
+        self.fields["person"].queryset = User.objects.filter(pk__in=people)
+        self.fields["person"].choices = [
+            (seat.member.person_id, Choice(str(seat.member.person), seat.recorded)) for seat in seats
+        ]
+        if len(seats) == 1:
+            self.initial["person"] = people[0]
+
+
 class RemarkForm(forms.Form):
     text = ReasonField(label="What do you want to ask or say?", max_length=1000, missing="Enter your question")
 

@@ -35,6 +35,13 @@ class Seat:
         score = f", score {self.vote.score}" if self.vote and self.vote.score else ""
         return f"{self.member.school.short_name}{score}"
 
+    @property
+    def recorded(self):
+        """What its `vote` says: "Voted for it"."""
+        if self.interest:
+            return f"Has an interest: {self.interest}"
+        return {True: "Voted for it", False: "Voted against it"}.get(self.vote.is_for, "Gave it a score")
+
 
 def seats_of(request):
     """The Seats of those who accepted to be on the panel. Three queries."""
@@ -100,6 +107,17 @@ def why_no_part(user, request):
 def may_record(user, request):
     """Whether `user` may write down what others say in the room."""
     return user.has_perm(Permission.FUNDING_RUN, request) and not why_no_part(user, request)
+
+
+def may_take_back(user, seat, *, records):
+    """Whether `user` may remove the vote or the interest of `seat`; `records` is what `may_record` says of them. Only
+    whoever declared their own interest takes it back, and nobody takes back one that was recorded about them."""
+    vote, is_own = seat.vote, seat.member.person_id == user.pk
+    if vote is None or seat.interest == OWN_SCHOOL:
+        return False
+    if not vote.interest:
+        return is_own or records
+    return is_own if vote.recorded_by_id == vote.person_id else records and not is_own
 
 
 def why_not_decided_by(user, request):

@@ -11,14 +11,16 @@ from clusters import members
 from clusters.permissions.guard import gone_or_hidden, requires
 from clusters.permissions.table import Permission
 from common.money import pounds
-from common.pages import form_page, press
+from common.pages import checksum, form_page, press
 from funding.models import Budget, FundingRequest, PanelMember
 from funding.panel import actions
-from funding.panel.forms import BACK, DecideForm, InterestForm, PanelForm, RemarkForm, VoteForm
+from funding.panel.forms import BACK, DecideForm, InterestForm, PanelForm, RemarkForm, TakeBackForm, VoteForm
 from funding.panel.seats import (
     average_score,
     count_of_decision,
     count_votes,
+    may_record,
+    may_take_back,
     seats_of,
     votes_that_count,
     why_no_part,
@@ -63,6 +65,7 @@ def request(request, asks):
         "runs": runs,
         "is_on_panel": is_on_panel,
         "records": runs and sees_votes,
+        "can_take_back": is_open and any(may_take_back(user, seat, records=runs and sees_votes) for seat in seats),
         "votes": [(seat.member.school, seat.shape) for seat in seats],
         "tally": dict(count_votes(seats) if is_open else count_of_decision(asks)),
         "purse": asks.budget.purse().of_reserve if asks.is_urgent else asks.budget.purse(),
@@ -180,10 +183,10 @@ def declare(request, asks):
     seats = [seat for seat in seats_of(asks) if not seat.interest]
     if not request.user.has_perm(Permission.FUNDING_RUN, asks):
         seats = [seat for seat in seats if seat.member.person_id == request.user.pk]
-    happens = ["Any vote that they gave no longer counts", "You can’t undo this"]
+    happens = ["Any vote that they gave no longer counts", "They no longer see who voted how"]
 
     def check(form):
-        """Choosing from a list can go wrong, and this can't be undone."""
+        """Choosing from a list can go wrong, and their vote is lost."""
         person, interest = form.cleaned_data["person"], form.cleaned_data["interest"]
         names = question_about(asks.budget.group, interest)
         if len(seats) == 1:
@@ -203,6 +206,32 @@ def declare(request, asks):
         else "Only the people deciding it can declare an interest, and only before it’s decided.",
         check=check,
         button="Save",
+        back=asks,
+    )
+
+
+@requires(Permission.FUNDING_VIEW, on=SENT)
+def take_back(request, asks):
+    """Remove a vote or an interest that was recorded by mistake."""
+    records = may_record(request.user, asks)
+    seats = [seat for seat in seats_of(asks) if may_take_back(request.user, seat, records=records)]
+    nothing = "" if seats else "There’s no vote or interest that you can take back."
+    return form_page(
+        request,
+        TakeBackForm(request.POST or None, seats=seats),
+        lambda form: actions.take_back(asks, **form.cleaned_data, by=request.user),
+        title="Take back a vote or an interest",
+        lead=f"Use this if it was recorded for “{asks}” by mistake.",
+        happens=[
+            "That person can vote again",
+            "If it’s someone else’s, they see this in their daily summary",
+            "If it’s an interest, the group’s history says that you took one back",
+        ],
+        refusal=DECIDED if asks.decided_at else nothing,
+        shows=(checksum(*(f"{seat.member.pk} {seat.recorded}" for seat in seats)), "The votes have changed."),
+        button="Take it back",
+        stops=True,
+        done="It has been taken back.",
         back=asks,
     )
 

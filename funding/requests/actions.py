@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from clusters import history, members
 from common import constraints, editing, ordering
-from funding.models import CostLine, FundingRequest, Question
+from funding.models import Budget, CostLine, FundingRequest, Question
 from funding.requests import emails
 from outbox import actions as outbox
 
@@ -47,6 +47,7 @@ def save(request, *, lines, partners=(), sends=False, is_urgent=False, seen=None
         for name in KEPT:
             setattr(request, name, getattr(before, name))
     else:
+        Budget.objects.locked(request.budget)  # so that nobody removes it meanwhile
         request.drafted_by = by
     partners = partners if request.kind == request.Kind.PROJECT else ()
     # A school that has left or converted can still finish what it had sent.

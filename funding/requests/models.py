@@ -58,6 +58,9 @@ class FundingRequestQuerySet(ScopedQuerySet):
         """Those that only their school can read: it hasn't sent them yet, or the panel sent them back."""
         return self.filter(sent_at=None)
 
+    def sent_back(self):
+        return self.drafts().exclude(panel_asks="")
+
     def undecided(self):
         return self.sent().filter(decided_at=None)
 

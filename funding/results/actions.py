@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from clusters import history
 from common import constraints, dates, editing, ordering
-from funding.models import Disagreement, FundingRequest
+from funding.models import Disagreement, FundingRequest, Review
 from funding.panel.seats import OWN_SCHOOL, why_not_answered_by
 from funding.requests import emails as request_emails
 from funding.results import emails
@@ -29,6 +29,14 @@ def review(review, *, seen=None, by):
     constraints.save(review)
     history.record("said what came of an award", by=by, school=review.request.school, about=review.request)
     return review.request
+
+
+@transaction.atomic
+def remove_review(request, *, by):
+    """Delete what a school wrote on the wrong award. It's asked again when the review is due."""
+    request = FundingRequest.objects.locked(request)
+    if Review.objects.filter(request=request).delete()[0]:
+        history.record("took back what it said came of an award", by=by, school=request.school, about=request)
 
 
 @transaction.atomic

@@ -40,6 +40,26 @@ def review(request, asks):
     )
 
 
+@requires(Permission.FUNDING_WRITE, on=FundingRequest.objects.awarded().for_guard())
+def remove_review(request, asks):
+    """Delete what was written on the wrong award."""
+    there = getattr(asks, "review", None)
+    return form_page(
+        request,
+        None,
+        lambda _: actions.remove_review(asks, by=request.user),
+        title="Remove what you wrote?",
+        lead=f"Use this if it isn’t about “{asks}”.",
+        rows=[("What you wrote", there.text)] if there else [],
+        happens=["Other schools can no longer read it", "You can’t undo this, so copy it first if you need it"],
+        refusal="" if there else "Nobody has said what came of this award.",
+        button="Remove it",
+        stops=True,
+        done="It has been removed.",
+        back=asks,
+    )
+
+
 def _check_review(asks, form):
     """Ask about names, and about an amount that may have a nought too many: other schools go by its cost per pupil."""
     question = question_about(asks.budget.group, *map(form.cleaned_data.get, ("text", "before", "after")))

@@ -1,7 +1,8 @@
-"""Pages on which a school leaves a group, or is removed from it."""
+"""Pages on which a school leaves a group, is removed from it, or stays after all."""
 
 from django.core.exceptions import PermissionDenied
 
+from clusters import actions as groups
 from clusters import leaving, members
 from clusters.forms import LeaveForm, TakeOutForm
 from clusters.models import Membership, OwnMembership
@@ -46,6 +47,41 @@ def leave_group(request, membership):
         done=lambda _: f"{school} is no longer in {group} from {dates.day(membership.ends_on)}.",
         back=school,
     )
+
+
+@requires(Permission.GROUP_INVITE_SCHOOLS, on=Membership)
+def keep_in(request, membership):
+    """Let a member that was to leave stay after all. Its own side agrees to that, as it did to joining."""
+    group, member = membership.group, membership.school
+    refusal = group.why_closed or membership.why_not_kept
+    plan = None if refusal else groups.plan(group, [member], starts_on=membership.ends_on, by=request.user)
+    if plan and not plan.button:
+        refusal = f"{member} has already been {'invited to stay' if plan.waiting else 'added again'}."
+    is_asked = plan and plan.invited
+    asked = [f"{member} is invited to stay. If nobody accepts for it, it leaves as planned"]
+    stays = ["It stays a member, with no gap", "Its leaders and the group’s organisers see this in their daily summary"]
+    return form_page(
+        request,
+        None,
+        lambda _: groups.keep_in(membership, by=request.user),
+        title=f"Keep {member} in {group}?",
+        lead="" if refusal else f"Its last day was to be {dates.day(membership.last_day)}.",
+        warnings=[] if refusal else _other_clusters(membership),
+        happens=asked if is_asked else stays,
+        refusal=refusal,
+        button="Invite it to stay" if is_asked else "Keep it",
+        done=f"{member} has been invited to stay." if is_asked else f"{member} is staying in {group}.",
+        back=group.members_url,
+        back_name=str(group),
+    )
+
+
+def _other_clusters(membership):
+    """A warning for each other cluster that a school which was to leave its cluster will be in: it may be moving."""
+    if not membership.group.is_cluster:
+        return []
+    later = membership.school.memberships.of_clusters().overlapping(membership.ends_on, None).for_listing()
+    return [f"It will be in {each.group} too, unless it’s removed there." for each in later]
 
 
 @requires(Permission.GROUP_INVITE_SCHOOLS, on=Membership)

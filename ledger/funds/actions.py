@@ -1,15 +1,18 @@
-"""Open a fund, and bring money into it or out of it."""
+"""Open a fund, bring money into it or out of it, and close it."""
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.utils import timezone
 
 from clusters import history
 from common import constraints
 from common.money import pounds
+from common.wording import cut
 from ledger.models import Fund, FundLine
 
 NOT_ENOUGH = "There isn’t enough left in the fund {}. Ask the group’s organiser or business manager."
 """The refusal for those who may not see what a fund has."""
+IS_USED = "Its fund has been used for something else."
 
 
 @transaction.atomic
@@ -42,6 +45,24 @@ def enter(fund, *, pence, text, by):
     return line
 
 
+@transaction.atomic
+def close(fund, *, pence, text, by):
+    """Take the last `pence` out of `fund` with the entry `text`, and close it. Its name can be used again. Raises
+    ValidationError if `is_unused` says no."""
+    fund = _locked(fund.pk, taking=0)
+    if not is_unused(fund, pence):
+        raise ValidationError(IS_USED)
+    enter(fund, pence=-pence, text=text, by=by)
+    history.record(f"closed the fund “{fund}”", by=by, group=fund.group, about=fund)
+    fund.name, fund.closed_at = f"{cut(fund.name, 90)} (closed, no. {fund.pk})", timezone.now()
+    constraints.save(fund)
+
+
+def is_unused(fund, pence):
+    """Whether `fund` holds exactly `pence`, and no shared invoice names it."""
+    return fund.balance() == pence and not (fund.invoices.exists() or fund.subsidised.exists())
+
+
 def promise(invoice):
     """Check, in the caller's transaction, that the fund that helps with `invoice` has that much left. Whoever promises
     money of the same fund at that moment waits."""
@@ -65,9 +86,11 @@ def move(invoice, *, on, by):
 
 
 def _locked(fund_id, *, taking, besides=None):
-    """The fund, locked until the transaction ends. Raises ValidationError if `taking` pence is more than it has and
-    hasn't promised to others than the invoice `besides`."""
+    """The fund, locked until the transaction ends. Raises ValidationError if it is closed, and if `taking` pence is
+    more than it has and hasn't promised to others than the invoice `besides`."""
     fund = Fund.objects.select_for_update(no_key=True).get(pk=fund_id)
+    if fund.why_closed:
+        raise ValidationError(fund.why_closed)
     promised, refunds = fund.held_back(besides=besides)
     left = fund.balance() - promised - refunds
     if taking > max(left, 0):

@@ -23,6 +23,9 @@ class FundQuerySet(ScopedQuerySet):
     def of_group(self, group):
         return self.filter(group=group)
 
+    def open(self):
+        return self.filter(closed_at=None)
+
     def with_balance(self):
         return self.annotate(balance_pence=Coalesce(Sum("lines__amount_pence"), 0))
 
@@ -38,6 +41,7 @@ class Fund(models.Model):
 
     group = models.ForeignKey("clusters.Group", on_delete=models.PROTECT, related_name="funds")
     name = models.CharField(max_length=120)
+    closed_at = models.DateTimeField(null=True, blank=True, editable=False, help_text="Only its lines are kept")
 
     objects = FundQuerySet.as_manager()
 
@@ -55,6 +59,11 @@ class Fund(models.Model):
 
     def get_absolute_url(self):
         return reverse("ledger:fund", args=[self.pk])
+
+    @property
+    def why_closed(self):
+        """Why no money can go in or out; empty while it can."""
+        return f"The fund “{self}” is closed." if self.closed_at else ""
 
     def balance(self):
         """What is in it, in pence. One query."""

@@ -40,6 +40,7 @@ def enter(request, fund):
         lead="For example, the opening balance or a grant. Fees and subsidies are added automatically.",
         warnings=[HOLDS_AWARDS] if any(find(fund) for find in FUND_HOLDERS) else [],
         happens=["You can’t change it afterwards. To correct a mistake, add a reversing entry"],
+        refusal=fund.why_closed,
         done="The entry has been added.",
         back=fund,
     )

@@ -41,7 +41,8 @@ def add_late(meeting, *, text, item=None, by):
     decision = Decision(meeting=meeting, item=item, text=text, object_by=last_day_to_reply(meeting), recorded_by=by)
     decision.full_clean()
     decision.save()
-    history.record(f"added the decision “{text}” after the minutes went out", by=by, group=meeting.group, about=meeting)
+    added = f"added the decision “{text}” after the minutes went out"
+    history.record(added, by=by, group=meeting.group, about=decision)
     emails.added(decision, _schools_to_ask(meeting), by=by)
     return decision
 
@@ -64,7 +65,7 @@ def change(decision, *, text, by):
     if meeting.minutes.sent_at:
         decision.object_by = last_day_to_reply(meeting)
         decision.replies.filter(choice=Reply.Choice.AGREE).delete()
-        history.record(f"corrected “{before}” to “{text}”", by=by, group=meeting.group, about=meeting)
+        history.record(f"corrected “{before}” to “{text}”", by=by, group=meeting.group, about=decision)
         emails.corrected(decision, before, _schools_to_ask(meeting), by=by)
     decision.save()
 

@@ -196,7 +196,7 @@ def _keep_pupils(invoice, schools):
 def _invoice(fee, bill, decision, *, by):
     """The invoice of `fee` into the partnership's first fund, which is opened if there is none. One that holds money
     to award isn't the partnership's own."""
-    fund = fee.group.funds.filter(budget=None).order_by("pk").first()
+    fund = fee.group.funds.open().filter(budget=None).order_by("pk").first()
     starts_on = date(fee.year, 9, 1)
     return SharedInvoice(
         delivered_on=starts_on if starts_on > timezone.localdate() else None,  # so it counts in the year it is for

@@ -45,6 +45,18 @@ def _check_last_day(shared):
 
 
 @transaction.atomic
+def correct(shared, *, job_title, person_name="", by):
+    """Correct what someone does and, if they have no account, their name. The schools that were asked are told."""
+    shared = SharedPerson.objects.locked(shared)
+    before = str(shared)
+    shared.job_title, shared.person_name = job_title, person_name
+    if str(shared) != before:
+        constraints.save(shared)
+        emails.corrected(shared, before, by=by)
+        _record("corrected the name or job title of someone who is shared", shared, shared.employer, by=by)
+
+
+@transaction.atomic
 def change_price(shared, *, rate_pence, vat_percent, by):
     """Correct the price of an hour. Schools that were asked must be asked again. Raises ValidationError once one has
     agreed."""

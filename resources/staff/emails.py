@@ -33,6 +33,15 @@ def asked(sharing, *, by):
     _send("asked", sharing, to=to, by=by, shared=sharing.shared, sharing=sharing, months=months, times=times)
 
 
+def corrected(shared, before, *, by):
+    """The person, and the leaders of the schools that have them or are asked: they must know who comes."""
+    schools = [each.school for each in shared.schools.all() if each.agreed_at or each.asked_at]
+    to = [*members.budget_holders([shared.employer, *schools]), *filter(None, [shared.person])]
+    to = [person for person in to if person.has_perm(Permission.STAFF_VIEW, shared)]
+    outbox.retitle(about=shared)
+    outbox.tell(f"{by} corrected “{before}” to “{shared}”", to=to, about=shared, must_act=True, by=by)
+
+
 def no_longer_asked(sharing, shared, *, by):
     """The leaders of a school that was asked and hasn't answered, in their summary."""
     if Email.objects.about(sharing).exists():

@@ -93,6 +93,18 @@ class ShareForm(PeriodForm):
         return cleaned | {"vat_percent": _vat_of(cleaned, cleaned.get("work"))}
 
 
+class NameForm(SharedForm, forms.Form):
+    """What someone who is `shared` is called and does. Whoever has an account changes their own name."""
+
+    person_name = forms.CharField(label="Their name", max_length=120, error_messages={"required": "Enter their name"})
+    job_title = SharedPerson._meta.get_field("job_title").formfield(label="What do they do?")
+
+    def __init__(self, *args, shared, **kwargs):
+        super().__init__(*args, initial={"person_name": shared.person_name, "job_title": shared.job_title}, **kwargs)
+        if shared.person_id:
+            del self.fields["person_name"]
+
+
 class PriceForm(SharedForm, forms.Form):
     """Another price for someone who is `shared`."""
 

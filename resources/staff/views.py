@@ -21,7 +21,15 @@ from resources.models import Absence, SharedPerson, SharingSchool, WeeklyTime
 from resources.prices import amount
 from resources.schools import own_schools, schools_that_share
 from resources.staff import absences, actions
-from resources.staff.forms import AwayForm, ChangeLastDayForm, LastDayForm, PriceForm, ShareForm, WeeklyTimeForm
+from resources.staff.forms import (
+    AwayForm,
+    ChangeLastDayForm,
+    LastDayForm,
+    NameForm,
+    PriceForm,
+    ShareForm,
+    WeeklyTimeForm,
+)
 from resources.staff.timetable import AWAY, Total, coming_months, unknown_terms, visits
 
 COMING_UP = 8
@@ -123,6 +131,24 @@ def _cost_in(month, sharing, found):
 def _led_by(user):
     """The ids of the schools for which `user` answers."""
     return roles_of(user).places_with("school", BUDGET_HOLDERS)
+
+
+@requires(Permission.STAFF_RUN, on=SharedPerson)
+def correct_name(request, shared):
+    """Correct what they do and, if they have no account, their name."""
+    return form_page(
+        request,
+        NameForm(request.POST or None, shared=shared),
+        lambda form: actions.correct(shared, **form.cleaned_data, by=request.user),
+        title=f"Correct the details of {shared.name}",
+        lead="Use this for a mistake. If someone else takes over, stop sharing and start again.",
+        happens=[
+            "Schools that agreed or were asked see it in their daily summary",
+            "Earlier recharges stay as they are",
+        ],
+        refusal="This has ended." if shared.is_over else "",
+        back=shared,
+    )
 
 
 @requires(Permission.STAFF_RUN, on=SharedPerson)
@@ -307,12 +333,14 @@ def end_weekly_time(request, time):
 def stop_sharing(request, shared):
     """End the whole timetable."""
     is_in_group = request.user.has_perm(Permission.STAFF_SHARE, shared.group)
+    is_agreed = any(each.agreed_at for each in shared.schools.all())
+    some = "We delete times that aren’t agreed or start after the last day. If none is left, the price goes too"
     return _end_page(
         request,
         shared,
         lambda last_day: actions.stop(shared, last_day=last_day, by=request.user),
-        is_agreed=any(each.agreed_at for each in shared.schools.all()),
-        deleted="We delete times that aren’t agreed or start after the last day. If none is left, we delete it all",
+        is_agreed=is_agreed,
+        deleted=some if is_agreed else "No school has agreed, so we delete the price and timetable",
         title=f"Stop sharing {shared.name}",
         done=lambda is_kept: "Saved." if is_kept else f"We’ve deleted the price and timetable of {shared.name}.",
         back=reverse("resources:shared_staff", args=[shared.group.slug]) if is_in_group else "home",

@@ -5,9 +5,11 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
+from funding.home import waiting_for
 from funding.models import Budget, FundingRequest, Round, Vote
 from funding.requests import actions as requests
 from funding.results import actions as results
+from tests.funding.conftest import written
 from tests.pages import day_in, pages_in, press, words
 from tests.present import in_days
 
@@ -84,7 +86,7 @@ def test_an_interest_names_its_person_first_and_tells_them(cast, money, chair, n
     checked = fill_in(chair, "declare", money.request(), person=cast.third.pk, interest=interest)
 
     assert f"Who {cast.third}" in words(checked)
-    assert "You can’t undo this" in words(checked)
+    assert "Any vote that they gave no longer counts" in words(checked)
     assert not Vote.objects.exists()
     press(chair, checked, "save")
     assert "recorded that you have an interest" in news_to(cast.third)[-1]
@@ -115,3 +117,29 @@ def test_giving_money_again_for_the_same_days_warns(cast, money, sign_in):
     checked = fill_in(sign_in(cast.officer), "give", cast.ashworth, groups=cast.cluster.pk, per_school="500", **days)
 
     assert "already has £10,000.00 for some of these days" in words(checked)
+
+
+def test_a_request_that_was_sent_back_from_the_last_panel_asks_for_another(cast, money):
+    def to_do():
+        return [thing.text for thing in waiting_for(cast.organiser)]
+
+    requests.send_back(money.request(), question="How many?", by=cast.organiser)
+    assert to_do() == []
+
+    close(money.round)
+    assert to_do() == ["Plan a panel for a request that was sent back"]
+
+    Round.objects.create(budget=money.budget, closes_on=in_days(30), panel_on=in_days(35))
+    assert to_do() == []
+
+
+def test_a_review_on_the_wrong_award_is_removed_and_the_real_one_is_asked_for(cast, money, sign_in):
+    asks = written(money, money.request())
+    FundingRequest.objects.update(review_on=in_days(0))
+    client = sign_in(cast.member)
+    assert "Remove what you wrote" in words(client.get(asks.get_absolute_url()))
+
+    removed = fill_in(client, "remove_review", asks)
+
+    assert "They speak more" not in words(removed)
+    assert list(FundingRequest.objects.to_review()) == [asks]

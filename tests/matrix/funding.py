@@ -30,10 +30,13 @@ funding:new_round           in   -   -    -   no  no  no   no   yes yes   yes  n
 funding:plan_rounds         in   -   -    -   no  no  no   no   yes yes   yes  no   no    -    -     no  no
 funding:questions           in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
 funding:remark              in   -   -    -   yes yes yes  yes  yes yes   yes  yes  yes   -    -     yes yes
+funding:remove_budget       in   -   -    -   no  no  no   no   yes no    no   yes  no    -    -     no  yes
 funding:remove_name         in   -   -    -   no  no  no   no   yes yes   yes  no   no    no   no    no  no
 funding:remove_question     in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
+funding:remove_review       in   -   -    -   yes no  yes  no   no  no    no   no   no    -    -     no  no
 funding:request             in   -   -    -   yes yes yes  yes  yes yes   yes  yes  yes   -    -     yes yes
 funding:review              in   -   -    -   yes no  yes  no   no  no    no   no   no    -    -     no  no
+funding:take_back           in   -   -    -   yes yes yes  yes  yes yes   yes  yes  yes   -    -     yes yes
 funding:vote                in   -   -    -   yes yes yes  yes  yes yes   yes  yes  yes   -    -     yes yes
 funding:what_worked         in   -   -    -   yes yes yes  yes  yes yes   yes  yes  yes   no   no    yes yes
 funding:withdraw            in   -   -    -   yes -   yes  -    -   -     -    -    -     -    -     -   -
@@ -41,8 +44,8 @@ funding:write               in   -   -    -   yes -   yes  -    -   -     -    -
 """
 )
 
-OF_AWARD = ["answer_disagreement", "disagree", "move_award", "review"]
-OF_REQUEST = ["decide", "declare", "move_request", "remark", "request", "vote"]
+OF_AWARD = ["answer_disagreement", "disagree", "move_award", "remove_review", "review"]
+OF_REQUEST = ["decide", "declare", "move_request", "remark", "request", "take_back", "vote"]
 
 
 def stage(cast):

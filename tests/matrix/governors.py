@@ -10,6 +10,7 @@ PAGES = table(
     """
                                 anon out site gov sbm dep head lend org chair vice csbm clerk read audit adv off
 clusters:decline_request        in   -   -    -   -   -   no   -    -   -     -    -    -     -    -     -   yes
+clusters:change_grant           in   -   -    -   no  no  no   no   yes yes   no   no   no    -    -     no  no
 clusters:end_grant              in   -   -    -   no  no  no   no   yes yes   no   no   no    -    -     no  no
 clusters:establish_request      in   -   -    -   -   -   no   -    -   -     -    -    -     -    -     -   yes
 clusters:grants                 in   -   -    -   no  no  no   no   yes yes   no   no   no    no   no    no  no
@@ -46,6 +47,7 @@ def stage(cast):
         "slug": cast.cluster.slug,
         "code": cast.ashworth.code,
         "clusters:decline_request": asked.pk,
+        "clusters:change_grant": grant.pk,
         "clusters:end_grant": grant.pk,
         "clusters:invite_reader_again": grant.pk,
         "clusters:establish_request": asked.pk,

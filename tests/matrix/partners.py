@@ -21,12 +21,14 @@ PEOPLE = {
 PAGES = table(
     """
                            anon prin fin lect other head org off
+clusters:correct_partner   in   no   no  -    -     no   yes yes
 clusters:invite_leader     in   no   no  -    -     no   yes yes
 clusters:invite_to_school  in   yes  no  no   no    no   no  yes
 clusters:partner_address   in   yes  no  no   no    no   no  yes
 clusters:rename_school     in   yes  no  no   no    no   no  yes
 clusters:school_history    in   yes  yes yes  no    no   no  yes
 clusters:school_invitation in   yes  -   -    -     -    -   yes
+keep_in                    in   no   no  -    -     no   yes yes
 take_out                   in   no   no  -    -     no   yes yes
 leave_group                in   yes  -   -    -     -    -   yes
 ledger:agree               in   yes  yes -    -     no   no  -
@@ -71,7 +73,9 @@ def stage(cast):
     return {
         "slug": cast.partnership.slug,
         "school": cast.college.pk,
-        **dict.fromkeys(["clusters:invite_leader", "take_out", "leave_group"], membership.pk),
+        **dict.fromkeys(
+            ["clusters:correct_partner", "clusters:invite_leader", "keep_in", "take_out", "leave_group"], membership.pk
+        ),
         "clusters:school_invitation": invitation.pk,
         "ledger:agree": invoice.shares.get(school=cast.college).pk,
         "meetings": factories.meeting(cast.cluster, cast.organiser, cast.brook_lane).pk,

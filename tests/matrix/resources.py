@@ -61,6 +61,7 @@ resources:shared_staff    in   -   -    -   yes no  yes  yes  yes no    no   no 
 resources:share_person    in   -   -    -   yes no  yes  yes  yes no    no   no   no    no   no    no  no
 resources:shared_person   in   -   -    -   yes -   yes  yes  yes -     -    -    -     -    -     -   -
 resources:add_weekly_time in   -   -    -   no  -   no   yes  yes -     -    -    -     -    -     -   -
+resources:correct_name    in   -   -    -   no  -   no   yes  yes -     -    -    -     -    -     -   -
 resources:change_price    in   -   -    -   no  -   no   yes  yes -     -    -    -     -    -     -   -
 resources:change_last_day in   -   -    -   no  -   no   yes  yes -     -    -    -     -    -     -   -
 resources:ask_to_share    in   -   -    -   no  -   no   yes  yes -     -    -    -     -    -     -   -
@@ -153,7 +154,7 @@ def stage(cast):
     time = {"weekday": 0, "starts": "09:00", "ends": "12:00", "place": cast.moss_bank}
     monday = sharing.times.create(shared=therapist, **time, **period)
     absence = therapist.absences.create(school=cast.brook_lane, said_by=cast.organiser, **period)
-    staff = ("shared_person", "add_weekly_time", "ask_to_share", "change_price", "change_last_day")
+    staff = ("shared_person", "add_weekly_time", "ask_to_share", "correct_name", "change_price", "change_last_day")
     staff += ("stop_sharing", "be_away")
     covers = ("cover_request", "offer_cover", "withdraw_cover", "cancel_cover", "confirm_cover", "widen_cover")
     covers += ("send_someone_else",)

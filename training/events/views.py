@@ -74,6 +74,7 @@ def event(request, pk):
         more["delivery"] = Email.objects.about(event.course).delivery()
         more["may_invite"] = roles_of(user).may_in_several_groups(Permission.COURSE_COMMISSION)
         more["said"] = Feedback.objects.of_course(event.course)
+        more["can_cancel"] = not actions.why_not_cancelled(event)
     return form_page(
         request,
         form,

@@ -159,6 +159,7 @@ def add_walk_in(event, *, name, school, by):
         course=course, session=event.session, school=school, typed_name=name, asked_by=by, reserved_at=now, **came
     )
     emails.place_added_or_removed(place, event)
+    emails.walked_in(place, event, by=by)
     _record("added someone who came without booking to", course, by=by)
     return place
 

@@ -1,5 +1,6 @@
 """What someone with a ticket is told. People without an account get the same, at the address that they gave."""
 
+from clusters import members
 from common import calendars
 from outbox import actions as outbox
 from training.costs.actions import ATTENDED, BOOKED
@@ -61,6 +62,14 @@ def place_added_or_removed(place, event):
         changed_since_shared(event.course, PEOPLE_CHANGED, split=BOOKED, once=True, by=None)
         if place.attendance:
             attendance_changed(event)
+
+
+def walked_in(place, event, *, by):
+    """The budget holders of the school of `place`, in their summary: it may have to pay for it. Summaries are kept
+    longer than the name, so that is left out."""
+    if place.school:
+        line = f"{by} recorded that someone from {place.school} came without booking. If that’s wrong, please tell them"
+        outbox.tell(line, to=members.budget_holders([place.school]), about=event.course, by=by)
 
 
 def attendance_changed(event):

@@ -10,6 +10,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.guards import public
 from common.pages import HAS_CHANGED, answered_before, checksum, form_page, press
+from common.wording import comparable
 from training.models import Event, Ticket
 from training.tickets import actions
 from training.tickets.forms import LetInForm, TicketForm, WalkInForm
@@ -131,13 +132,14 @@ def guests(request, event):
     prefetch_related_objects(everyone, Prefetch("choices", Choice.objects.for_listing()))
     # Tickets are deleted some weeks after the event, but their places stay.
     places = [*(each.place for each in everyone), *walked_in] if everyone else event.session.places.all()
+    came_anyway = {comparable(place.typed_name) for place in walked_in}
     context = {
         "event": event,
         "typed": typed,
         "tickets": [each for each in everyone if typed.casefold() in f"{each} {each.comes_from}".casefold()],
         "number": len(places),
         "here": sum(place.attendance == "attended" for place in places),
-        "waiting": event.tickets.waiting(),
+        "waiting": [each for each in event.tickets.waiting() if comparable(str(each)) not in came_anyway],
         "walked_in": walked_in,
         "may_add": may_add,
     }

@@ -5,7 +5,11 @@ from datetime import date, timedelta
 import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
+from django.utils import timezone
 
+from ledger import actions as ledger
+from ledger.models import SharedInvoice
+from ledger.trail import trail
 from meetings.attendance import actions as attendance
 from meetings.decisions import actions as decisions
 from meetings.followups import actions as followups
@@ -91,3 +95,16 @@ def test_two_who_add_the_same_decision_at_once_ask_once(cast, sent):
 
     assert sent.decisions.count() == 1
     assert Email.objects.filter(subject__startswith="A decision was added", recipient=cast.member).count() == 1
+
+
+def test_an_auditor_reads_who_added_or_reworded_a_decision_later(cast, sent):
+    decision = decisions.add_late(sent, text=MINIBUS, by=cast.organiser)
+    decisions.change(decision, text="We share two.", by=cast.organiser)
+    paid = {"net_pence": 100, "vat_pence": 0, "split": "equal", "invoiced_on": timezone.localdate()}
+    invoice = SharedInvoice(group=cast.cluster, title="Minibus", decision=decision, **paid)
+    invoice = ledger.add(invoice, parts={cast.moss_bank: 1}, payers={cast.brook_lane: (100, 0)}, by=cast.organiser)
+
+    assert [(who, what) for _, who, what, _ in trail(invoice)[1:3]] == [
+        (str(cast.organiser), f"added the decision “{MINIBUS}” after the minutes went out"),
+        (str(cast.organiser), f"corrected “{MINIBUS}” to “We share two.”"),
+    ]

@@ -4,7 +4,9 @@ from datetime import date
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
+from ledger.models import Fund
 from partnerships import home
 from partnerships.actions import add_schools
 from tests import factories
@@ -19,6 +21,9 @@ __all__ = ["now"]
     [
         ("Fee for 2027/28", True),
         ("Fee for 2027–2028", True),
+        ("Fee-2027/28", True),
+        ("Fee 2027/28-primary schools", True),
+        ("Fee for 2026/27-final (as 2025/26)", False),
         ("Fee for 2026/27, as in 2025/26", False),
         ("Fee, due 10/11/2027", False),
         ("Fee, due 10-11-2026", False),
@@ -77,3 +82,9 @@ def test_the_page_with_all_its_tips_takes_few_queries(cast, collect, lead, page)
     cast.partnership.memberships.filter(school=cast.moss_bank).update(ends_on=date(2027, 9, 1))
 
     assert queries(lead, page("fee")) <= 12
+
+
+def test_a_fee_does_not_go_into_the_fund_of_a_budget_that_was_removed(cast, collect):
+    closed = Fund.objects.create(group=cast.partnership, name="SEND money", closed_at=timezone.now())
+
+    assert collect().invoice.into_fund != closed

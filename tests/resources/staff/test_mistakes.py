@@ -143,3 +143,20 @@ def test_a_sharing_that_is_over_is_not_brought_back(cast, therapist, add, now):
 
     with pytest.raises(ValidationError, match="has ended"):
         actions.change_last_day(therapist, last_day=date(2027, 7, 1), by=cast.lender)
+
+
+def test_a_job_title_is_corrected_and_the_schools_hear(cast, therapist, thursdays, sign_in, news_to):
+    saved = fill_in(sign_in(cast.lender), "correct_name", therapist, job_title="Music therapist", person_name="Ann")
+
+    assert "Bronwen Hughes" in words(saved)
+    assert "“Bronwen Hughes, Speech therapist” to “Bronwen Hughes, Music therapist”" in news_to(cast.sbm)[-1]
+
+
+def test_the_name_of_someone_without_an_account_is_corrected(cast, therapist, add, sign_in, news_to):
+    SharedPerson.objects.update(person=None, person_name="Bronwin Hughes")
+    add(cast.moss_bank)
+
+    fill_in(sign_in(cast.lender), "correct_name", therapist, person_name="Bronwen Hughes")
+
+    assert str(SharedPerson.objects.get()) == "Bronwen Hughes, Speech therapist"
+    assert news_to(cast.sbm) == [], "its school hasn't been asked yet"

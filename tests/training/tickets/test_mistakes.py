@@ -84,6 +84,7 @@ def test_it_is_cancelled_after_its_start_while_nobody_has_come(cast, event, choi
     ticket = actions.book(event, choices[1:], by=cast.member)
     client = on_the_day()
     actions.check_in(ticket, has_come=has_come, by=cast.organiser)
+    assert ("Cancel the event" in words(client.get(event.get_absolute_url()))) != has_come
 
     client.post(page("cancel_event", event), {"reason": "Snow"})
 
@@ -226,7 +227,7 @@ def test_a_full_event_gets_no_more_places_before_its_start(cast, plan, now):
         actions.add_walk_in(event, name="Tia Shah", school=None, by=cast.organiser)
 
 
-def test_someone_who_waited_and_came_is_recorded_afterwards(cast, plan, now):
+def test_someone_who_waited_and_came_is_recorded_afterwards(cast, plan, now, sign_in):
     event = plan(maximum="1", programme="")
     for person in (cast.member, cast.sbm):
         actions.book(event, [], by=person)
@@ -235,6 +236,16 @@ def test_someone_who_waited_and_came_is_recorded_afterwards(cast, plan, now):
     actions.add_walk_in(event, name=str(cast.sbm), school=cast.moss_bank, by=cast.organiser)
 
     assert places_by_school(event.course, ATTENDED) == {cast.moss_bank: 1}
+    assert "Waiting for a place" not in words(sign_in(cast.organiser).get(page("guests", event)))
+
+
+def test_a_school_hears_that_a_walk_in_was_counted_for_it(cast, event, on_the_day, news_to):
+    on_the_day()
+
+    actions.add_walk_in(event, name="Ann Other", school=cast.moss_bank, by=cast.organiser)
+
+    assert f"someone from {cast.moss_bank} came without booking" in news_to(cast.sbm)[-1]
+    assert "Ann Other" not in str(news_to(cast.sbm))
 
 
 @pytest.mark.parametrize(("who", "is_told"), [("sbm", False), ("lender", True)])

@@ -1,0 +1,50 @@
+"""The last day of someone's access is changed."""
+
+import pytest
+from django.core.exceptions import ValidationError
+
+from clusters.grants import actions
+from clusters.models import Grant
+from tests import factories
+from tests.pages import day_in, submit, words
+from tests.present import in_days
+
+NO_DAY = {"last_on_day": "", "last_on_month": "", "last_on_year": ""}
+
+
+@pytest.fixture
+def grant(cast):
+    """The governor may read the cluster's accounts for ten more days."""
+    grant = Grant(group=cast.cluster, what="accounts", ends_on=in_days(10))
+    return actions.give(grant, email=cast.governor.email, name="An auditor", by=cast.organiser)
+
+
+@pytest.mark.parametrize("days", [0, 30, None])
+def test_it_ends_sooner_later_or_never(cast, grant, sign_in, news_to, days):
+    chair, typed = cast.of_cluster.chair, NO_DAY if days is None else day_in("last_on", in_days(days))
+
+    submit(sign_in(cast.organiser), "clusters:change_grant", grant.pk, **typed)
+
+    assert Grant.objects.get().ends_on == (None if days is None else in_days(days + 1))
+    assert f"You can now read the accounts of {cast.cluster}" in news_to(cast.governor)[-1]
+    assert "let someone from outside the group read its accounts" in news_to(chair)[-1]
+
+
+def test_a_day_that_has_passed_is_refused(cast, grant, sign_in):
+    refused = submit(sign_in(cast.organiser), "clusters:change_grant", grant.pk, **day_in("last_on", in_days(-1)))
+
+    assert "must be today or later" in words(refused)
+
+
+def test_nobody_extends_their_own_access(cast, grant):
+    factories.post(cast.governor, cast.cluster)
+
+    with pytest.raises(ValidationError, match="your own access"):
+        actions.change_last_day(grant, ends_on=None, by=cast.governor)
+
+
+def test_access_that_was_stopped_stays_stopped(cast, grant):
+    actions.end(grant, by=cast.organiser)
+
+    with pytest.raises(ValidationError, match="already ended"):
+        actions.change_last_day(grant, ends_on=None, by=cast.organiser)

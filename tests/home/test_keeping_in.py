@@ -1,0 +1,67 @@
+"""A member that was to leave its group stays after all."""
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.urls import reverse
+
+from clusters import actions
+from clusters.models import SchoolInvitation
+from tests import factories
+from tests.pages import follow, press, queries, words
+from tests.present import in_days, now
+
+__all__ = ["now"]
+
+
+def leaving(group, school, *, by):
+    membership = group.memberships.get(school=school)
+    actions.leave(membership, ends_on=in_days(30), by=by)
+    return membership
+
+
+def test_an_officer_keeps_a_school_that_they_removed_by_mistake(cast, sign_in, news_to):
+    membership, client = leaving(cast.cluster, cast.moss_bank, by=cast.officer), sign_in(cast.officer)
+    form = follow(client, client.get(cast.cluster.get_absolute_url()), "Keep it after all")
+    assert queries(client, reverse("keep_in", args=[membership.pk])) <= 12
+
+    for _ in range(2):
+        kept = press(client, form)
+        assert f"{cast.moss_bank} is staying in {cast.cluster}" in words(kept)
+
+    assert cast.cluster.memberships.get(school=cast.moss_bank).ends_on is None
+    assert "Keep it after all" not in words(kept)
+    assert news_to(cast.member) == [f"{cast.cluster}: {cast.moss_bank} is staying in the group after all"]
+
+
+def test_an_organiser_cannot_keep_a_school_against_its_will(cast, sign_in):
+    membership, client = leaving(cast.partnership, cast.moss_bank, by=cast.member), sign_in(cast.lead)
+    form = follow(client, client.get(cast.partnership.members_url), "Keep it after all")
+
+    assert "has been invited to stay" in words(press(client, form))
+
+    assert cast.partnership.memberships.get(school=cast.moss_bank).ends_on == in_days(30)
+    assert "has already been invited to stay" in words(client.get(reverse("keep_in", args=[membership.pk])))
+    actions.accept(SchoolInvitation.objects.get(), by=cast.member)
+    assert cast.partnership.memberships.get(school=cast.moss_bank).ends_on is None
+
+
+def test_the_page_warns_if_the_school_was_moving_to_another_cluster(cast, sign_in):
+    membership, south = (
+        leaving(cast.cluster, cast.moss_bank, by=cast.officer),
+        factories.cluster("South", cast.ferndale),
+    )
+    actions.put_in(south, [cast.moss_bank], starts_on=in_days(30), by=cast.officer)
+
+    assert "It will be in South too" in words(sign_in(cast.officer).get(reverse("keep_in", args=[membership.pk])))
+
+
+def test_one_that_has_left_or_closes_cannot_be_kept(cast, now):
+    membership = leaving(cast.cluster, cast.moss_bank, by=cast.officer)
+    cast.cluster.memberships.filter(pk=membership.pk).update(ended_with_school=True)
+    with pytest.raises(ValidationError, match="because it closes"):
+        actions.keep_in(membership, by=cast.officer)
+
+    now.move_to(in_days(31))
+
+    with pytest.raises(ValidationError, match="has already left"):
+        actions.keep_in(membership, by=cast.officer)
