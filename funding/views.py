@@ -101,8 +101,8 @@ def remove_budget(request, budget):
         title=f"Remove {budget}?",
         lead=f"Use this if {group} was given {budget.amount} by mistake.",
         happens=[
-            "The money is taken out of its fund, which is closed and stays in the accounts",
-            "Its panel and the days on which that meets are deleted. Meetings in the diary stay booked",
+            "The money is taken out of its fund. The fund is closed, and stays in the accounts",
+            "Its panel and the panel’s dates are deleted. Meetings in the diary stay booked",
             "You can’t undo this, but you can set it up again",
         ],
         told=None if refusal else emails.who_hears_of_removal(budget),

@@ -69,7 +69,7 @@ def correct_partner(request, membership):
         request,
         NameAndKindForm(request.POST or None, instance=partner, group=group),
         lambda form: actions.correct(form.instance, group, seen=form.seen, by=request.user),
-        title=f"Correct {partner}",
+        title=f"Correct the details of {partner}",
         lead="Use this for a mistake. If another organisation takes its place, add that one instead.",
         refusal=group.why_closed or actions.why_not_corrected(partner, group),
         back=group.members_url,

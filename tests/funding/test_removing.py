@@ -49,7 +49,7 @@ def test_its_fund_takes_no_more_money_and_is_not_offered(cast, money, sign_in):
     with pytest.raises(ValidationError, match="is closed"):
         enter(fund, pence=100, text="A grant", by=cast.organiser)
     assert "No money to award after all" in words(client.get(fund.get_absolute_url()))
-    assert "SEND money" not in words(client.get(reverse("ledger:add", args=[cast.cluster.slug])))
+    assert "SEND money" not in words(client.get(reverse("ledger:draft", args=[cast.cluster.slug])))
 
 
 def test_it_stays_once_a_school_has_begun_a_request(cast, money):
