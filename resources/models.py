@@ -17,11 +17,12 @@ from clusters.permissions.table import Permission
 from common import dates
 from common.wording import count
 from resources.bookings.models import Booking
-from resources.contracts.models import Contract, ContractMember, TrainedUser
+from resources.contracts.models import Contract, ContractMember
 from resources.cover.models import CoverRequest, Work
 from resources.prices import Priced
 from resources.staff.models import Absence, SharedPerson, SharingSchool, WeeklyTime
 from resources.supply.models import SupplyPerson
+from resources.trained_users.models import TrainedUser
 
 __all__ = ["Absence", "Booking", "Contract", "ContractMember", "CoverRequest", "Gate", "Resource", "SharedPerson"]
 __all__ += ["SharingSchool", "SupplyPerson", "TrainedUser", "WeeklyTime", "Work"]

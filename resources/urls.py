@@ -8,6 +8,7 @@ from resources.contracts import views as contracts
 from resources.cover import views as cover
 from resources.staff import views as staff
 from resources.supply import views as supply
+from resources.trained_users import views as trained_users
 
 app_name = "resources"
 urlpatterns = [
@@ -59,8 +60,8 @@ urlpatterns = [
     path("contracts/<int:pk>.csv", contracts.contract_csv, name="contract_csv"),
     path("contracts/<int:pk>/change/", contracts.change_contract, name="change_contract"),
     path("contracts/<int:pk>/join/", contracts.join_contract, name="join_contract"),
-    path("contracts/<int:pk>/trained/", contracts.add_trained_user, name="add_trained_user"),
-    path("contracts/trained/<int:pk>/", contracts.trained_user, name="trained_user"),
+    path("contracts/<int:pk>/trained/", trained_users.add_trained_user, name="add_trained_user"),
+    path("contracts/trained/<int:pk>/", trained_users.trained_user, name="trained_user"),
     path("contracts/schools/<int:pk>/leave/", contracts.leave_contract, name="leave_contract"),
     path("contracts/schools/<int:pk>/stay/", contracts.stay_in_contract, name="stay_in_contract"),
 ]

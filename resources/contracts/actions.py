@@ -10,7 +10,6 @@ from django.db.models.functions import Coalesce, TruncDate
 from django.utils import timezone
 
 from clusters import history, members
-from clusters.emails import tell_members
 from clusters.members import refuse_outsiders
 from clusters.models import Group, School
 from clusters.permissions.people import people_with
@@ -22,11 +21,10 @@ from common.wording import cut, listed
 from ledger import actions as ledger
 from ledger.models import Share, SharedInvoice
 from ledger.sources import Source
-from outbox import actions as outbox
 from outbox.models import label_of
 from resources.contracts import emails
 from resources.contracts.models import DAY, a_year_after
-from resources.models import Contract, ContractMember, TrainedUser
+from resources.models import Contract, ContractMember
 
 NOT_TWICE = "Check that nobody pays twice."
 
@@ -199,40 +197,6 @@ def owed(member, last_day):
             {"last_day": f"The last day must be in the future, and before the contract ends on {until}"}
         )
     return member.owed_after(last_day)
-
-
-@transaction.atomic
-def ask_trained_user(entry, *, by):
-    """Ask the person of `entry` whether neighbours may ask them for help with its contract. Whoever adds themselves is
-    listed at once."""
-    refuse_outsiders(entry.contract.group, [entry.school])
-    # An entry by a school where they no longer work shows nowhere, so nobody could remove it.
-    theirs = TrainedUser.objects.filter(contract=entry.contract, person=entry.person)
-    for former in theirs.exclude(school__in=entry.person.posts.current().exclude(school=None).values("school")):
-        remove_trained_user(former)
-    entry.asked_by, entry.agreed_at = by, timezone.now() if entry.person == by else None
-    constraints.save(entry)
-    if not entry.agreed_at:
-        emails.trained_user_asked(entry, by=by)
-    return entry
-
-
-@transaction.atomic
-def agree_to_help(entry, *, by):
-    """List `by`, whom `entry` is about, for the group's schools."""
-    entry = TrainedUser.objects.select_for_update().get(pk=entry.pk)
-    if not entry.agreed_at:
-        entry.agreed_at = timezone.now()
-        entry.save()
-        if entry.asked_by.has_perm(entry.MAY_SEE, entry):  # they may have left
-            tell_members(f"{by} can help others with it", to=[entry.asked_by], about=entry.contract, by=by)
-
-
-@transaction.atomic
-def remove_trained_user(entry):
-    """Delete `entry`, with all that it says about the person."""
-    outbox.withdraw(about=entry)
-    entry.delete()
 
 
 @transaction.atomic

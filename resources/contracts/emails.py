@@ -154,10 +154,6 @@ def _payers(contract):
     return members.budget_holders(members.member_schools(contract.group).filter(pk=contract.payer_id))
 
 
-def trained_user_asked(entry, *, by):
-    outbox.send("resources/contracts/emails/trained_user", to=[entry.person], about=entry, by=by, entry=entry)
-
-
 def _send(template, contract, *, to, by=None, **context):
     template = f"resources/contracts/emails/{template}"
     outbox.send(template, to=to, about=contract, by=by, contract=contract, facts=facts(contract), **context)

@@ -6,13 +6,12 @@ from django.db.models import Q
 from django.utils import timezone
 
 from clusters import members
-from clusters.models import Post, School
+from clusters.models import School
 from common.editing import SharedForm
 from common.forms import DateField, FormLayout, PoundsField
 from resources.contracts.models import DAY
 from resources.forms import ask_which_school
-from resources.models import Contract, ContractMember, TrainedUser
-from resources.supply.forms import StaffField, staff_of
+from resources.models import Contract, ContractMember
 
 
 class YearlyPriceField(PoundsField):
@@ -139,29 +138,3 @@ class LeaveForm(forms.Form):
     last_day = DateField(
         label="Your school’s last day", called="your school’s last day", help_text="For example, 31 3 2027"
     )
-
-
-class TrainedUserForm(forms.ModelForm):
-    """Someone with a post at one of `schools`."""
-
-    post = StaffField(
-        Post.objects.none(),
-        label="Who knows it well?",
-        empty_label="Choose a person",
-        help_text="You, or someone else with a role at your school",
-        error_messages={"required": "Choose a person"},
-    )
-
-    class Meta:
-        model = TrainedUser
-        fields = []
-
-    def __init__(self, *args, schools, **kwargs):
-        super().__init__(*args, **kwargs)
-        self.fields["post"].queryset = staff_of(schools)
-
-    def clean(self):
-        cleaned = super().clean()
-        if post := cleaned.get("post"):
-            self.instance.person, self.instance.school = post.user, post.school
-        return cleaned

@@ -20,9 +20,9 @@ from ledger.models import SharedInvoice
 from outbox.models import label_of
 from resources.contracts import actions
 from resources.contracts.emails import OWES_LESS, who_is_owed_now
-from resources.contracts.forms import ChangeForm, JoinForm, LeaveForm, RecordForm, TrainedUserForm
-from resources.models import Contract, ContractMember, TrainedUser
-from resources.schools import own_schools, schools_that_could_join
+from resources.contracts.forms import ChangeForm, JoinForm, LeaveForm, RecordForm
+from resources.models import Contract, ContractMember
+from resources.schools import schools_that_could_join
 
 BINDING = {"supplier", "notice_on", "renews_on", "who_pays", "note"}
 """Facts that a school reads once more before it joins, so that they can't change unseen."""
@@ -347,46 +347,4 @@ def stay_in_contract(request, member):
         button="Stay in the contract",
         done=f"{member.school} stays in the contract.",
         back=contract,
-    )
-
-
-@requires(Permission.CONTRACT_JOIN, on=Contract)
-def add_trained_user(request, contract):
-    """Say who at one's school can help others with what the contract is for."""
-    schools, entry = own_schools(request.user, contract.group), TrainedUser(contract=contract)
-    asked = "Thank you. The person you asked will be listed once they agree."
-    return form_page(
-        request,
-        TrainedUserForm(request.POST or None, instance=entry, schools=schools),
-        lambda form: actions.ask_trained_user(form.instance, by=request.user) and None,
-        title=f"Who can help others with {contract.title}?",
-        lead=f"The schools of {contract.group} see their name, school and email address.",
-        happens=["Someone else gets an email, and is listed once they agree", "They can stop at any time"],
-        button="Add them",
-        done=lambda _: "Thank you. You’re listed." if entry.agreed_at else asked,
-        back=contract,
-    )
-
-
-@requires(Permission.CONTRACT_HELP, on=TrainedUser)
-def trained_user(request, entry):
-    """Agree to help others, and stop it. Whoever leads the person's school can take them off too."""
-    is_own, contract = entry.person == request.user, entry.contract
-    is_asked = is_own and not entry.agreed_at
-    return form_page(
-        request,
-        None,
-        lambda _: actions.agree_to_help(entry, by=request.user) if is_asked else actions.remove_trained_user(entry),
-        title=f"Can you help others with {contract.title}?" if is_asked else f"Remove {entry.person} from the list?",
-        lead=f"{entry.asked_by} says that you know it well." if is_asked else "",
-        happens=[f"Schools in {contract.group} see your name and email address, until you stop it here"]
-        if is_asked
-        else ["Other schools no longer see that they can help"],
-        button="Yes, they can ask me" if is_asked else "Remove from the list",
-        stops=not is_asked,
-        instead=("No, thank you", lambda _: actions.remove_trained_user(entry), "You aren’t listed.")
-        if is_asked
-        else None,
-        done="Thank you. You’re listed." if is_asked else f"{entry.person} isn’t listed any more.",
-        back="accounts:settings" if is_own else contract,
     )

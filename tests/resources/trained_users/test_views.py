@@ -3,12 +3,16 @@
 import pytest
 from django.utils import timezone
 
-from resources.contracts import actions
+from resources.contracts import actions as contracts
 from resources.models import TrainedUser
+from resources.trained_users import actions
 from tests import factories
 from tests.closing import LATER, converts
 from tests.pages import send, submit, text
+from tests.resources.contracts.conftest import contract, draft
 from tests.resources.helpers import page, refusal_of
+
+__all__ = ["contract", "draft"]
 
 
 @pytest.fixture
@@ -80,7 +84,7 @@ def test_a_trained_user_can_be_listed_again_for_the_academy(cast, contract, now,
     colleague = TrainedUser.objects.create(
         contract=contract, school=cast.brook_lane, person=cast.lender, asked_by=cast.organiser
     )
-    other = actions.record(draft(title="Other"), schools=[], by=cast.organiser)
+    other = contracts.record(draft(title="Other"), schools=[], by=cast.organiser)
     kept = actions.ask_trained_user(TrainedUser(contract=other, school=cast.moss_bank, person=cast.sbm), by=cast.sbm)
     actions.ask_trained_user(TrainedUser(contract=contract, school=cast.moss_bank, person=cast.sbm), by=cast.sbm)
     academy = converts(cast.moss_bank, by=cast.officer)
