@@ -1,8 +1,8 @@
-"""What can be done with meetings. Answers, attendance and calendar addresses have actions of their own."""
+"""What can be done with meetings. Answers, reminders, attendance and calendar addresses have actions of their own."""
 
 import copy
 import re
-from datetime import date, timedelta
+from datetime import date
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -19,13 +19,12 @@ from meetings.agenda import actions as agenda_actions
 from meetings.answers.models import Answer
 from meetings.invited import invited_to, school_counted_in, seated_since, takes_part
 from meetings.minutes import emails as minutes_emails
-from meetings.models import Meeting, Minutes, Reminder
+from meetings.models import Meeting, Minutes
+from meetings.reminders import actions as reminders
 from meetings.schools import inherited_answers
 from meetings.series import emails as series_emails
 from outbox import actions as outbox
 from outbox.models import Email
-
-REMIND_BEFORE = {Reminder.Kind.WEEK: timedelta(days=7), Reminder.Kind.DAY: timedelta(days=1)}
 
 
 @transaction.atomic
@@ -74,7 +73,7 @@ def put_in_diary(meeting, *, agenda=(), said=None, by):
         meeting.save()
     agenda_actions.write(meeting, agenda)
     agenda_actions.take_waiting(meeting, is_new=True)
-    _plan_reminders(meeting)
+    reminders.plan(meeting)
     if own := school_counted_in(meeting.group_id, by):
         _keep_answer(meeting, own, Answer.Choice.COMING, by=by)
     for school, (choice, person) in (said or {}).items():
@@ -110,7 +109,7 @@ def change(meeting, *, seen, by):
     going = emails.who_else_goes(meeting)  # before one of their answers is replaced
     if is_asked_again:
         meeting.reminders.waiting().delete()
-        _plan_reminders(meeting)
+        reminders.plan(meeting)
         outbox.withdraw(about=meeting, news_url=meeting.answers_url)
         if counted_in:
             _keep_answer(meeting, counted_in, Answer.Choice.COMING, by=by)
@@ -216,56 +215,6 @@ def _save_as_cancelled(meeting, reason, *, moves_agenda, by):
 
 
 @transaction.atomic
-def remind(meeting):
-    """Send the reminders of `meeting` that are due now, once. After an outage only the latest round goes out: it says
-    all that an earlier one would have said."""
-    meeting = Meeting.objects.locked(meeting)
-    due = list(meeting.reminders.due().order_by("due_at"))
-    if not due:
-        return
-    meeting.reminders.filter(pk__in=[reminder.pk for reminder in due]).update(sent_at=timezone.now())
-    if due[-1].kind == Reminder.Kind.WEEK:
-        emails.please_answer(meeting, to=_by_answer(meeting)[0], once="a week before")
-    else:
-        emails.reminder(meeting, to=_by_answer(meeting)[1])
-    if meeting.note_taker and not takes_part(meeting.note_taker, meeting):  # a term has run out, or a school has closed
-        minutes_emails.note_taker_has_gone(meeting)
-
-
-@transaction.atomic
-def remind_schools(meeting, *, by):
-    """Ask the schools that haven't answered once more, and return how many people are asked. Each gets one such email a
-    day. Raises ValidationError once the meeting has begun or was cancelled."""
-    meeting = Meeting.objects.locked(meeting)
-    _refuse_unless_open(meeting)
-    has_to_answer, _ = _by_answer(meeting)
-    emails.please_answer(meeting, to=has_to_answer, once=f"asked on {timezone.localdate()}", by=by)
-    return len(has_to_answer)
-
-
-@transaction.atomic
-def ask_again(meeting, person):
-    """Ask `person` once more, whose reply was to an earlier time or place, unless their schools have answered."""
-    meeting = Meeting.objects.locked(meeting)
-    if meeting.is_open and person in _by_answer(meeting)[0]:
-        emails.please_answer(meeting, to=[person], once="replied to an earlier invitation")
-
-
-def _by_answer(meeting):
-    """(the people of schools that haven't answered, those who may come)."""
-    invited = invited_to(meeting)
-    answers = {answer.school_id: answer for answer in meeting.answers.up_to_date()}
-    has_to_answer, may_come = [], []
-    for person in invited.people:
-        choices = [getattr(answers.get(school.pk), "choice", None) for school in invited.schools_of.get(person.pk, [])]
-        if None in choices:
-            has_to_answer.append(person)
-        if not choices or any(choice != Answer.Choice.CANT_COME for choice in choices):
-            may_come.append(person)
-    return has_to_answer, may_come
-
-
-@transaction.atomic
 def invite_newcomers(meeting):
     """Invite those who came into the group of `meeting`, or joined the portal, after the others were invited. Those
     who have come back since, missed a change, now answer for another school, or have another email address, are
@@ -348,16 +297,6 @@ def _keep_answer(meeting, school, choice, *, by):
         unique_fields=["meeting", "school"],
         update_fields=given,
     )
-
-
-def _plan_reminders(meeting):
-    """Plan the reminders whose moments still lie ahead; someone who has just been told needs none."""
-    starts_at = dates.in_london(meeting.starts_at)  # by the clock, also when it changes between
-    planned = [
-        Reminder(meeting=meeting, kind=kind, schedule_version=meeting.schedule_version, due_at=starts_at - lead)
-        for kind, lead in REMIND_BEFORE.items()
-    ]
-    Reminder.objects.bulk_create([each for each in planned if each.due_at > timezone.now()])
 
 
 def _record(text, meeting, *, by):

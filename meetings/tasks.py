@@ -20,6 +20,7 @@ from meetings.answers.links import read_reply_address
 from meetings.calendars import mailbox, replies
 from meetings.models import Meeting, Paper, Poll
 from meetings.polls import actions as polls
+from meetings.reminders import actions as reminders
 from outbox.models import Hold
 
 logger = logging.getLogger(__name__)
@@ -28,7 +29,7 @@ logger = logging.getLogger(__name__)
 @shared_task
 def remind(after=0):
     """Send the reminders that are due."""
-    tasks.in_batches(Meeting.objects.with_due_reminders(), actions.remind, task=remind, after=after)
+    tasks.in_batches(Meeting.objects.with_due_reminders(), reminders.remind, task=remind, after=after)
 
 
 @shared_task

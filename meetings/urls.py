@@ -10,6 +10,7 @@ from meetings.decisions import views as decisions
 from meetings.followups import views as followups
 from meetings.minutes import views as minutes
 from meetings.polls import views as polls
+from meetings.reminders import views as reminders
 from meetings.series import views as series
 from meetings.terms import views as terms
 
@@ -24,7 +25,7 @@ urlpatterns = [
     path("meetings/<int:pk>/meeting.ics", calendars.ics, name="ics"),
     path("meetings/<int:pk>/not-held/", views.not_held, name="not_held"),
     path("meetings/<int:pk>/groups/", views.invite, name="invite"),
-    path("meetings/<int:pk>/remind/", views.remind, name="remind"),
+    path("meetings/<int:pk>/remind/", reminders.remind, name="remind"),
     path("meetings/<int:pk>/answer/", answers.answer, name="answer"),
     path("meetings/<int:pk>/answer/details/", answers.answer_details, name="answer_details"),
     path("meetings/<int:pk>/agenda/", agenda.arrange, name="arrange"),

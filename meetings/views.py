@@ -1,6 +1,6 @@
 """Pages about meetings: the lists, one meeting. They are booked and moved in home/booking, cancelled in home/rooms."""
 
-from django.shortcuts import redirect, render
+from django.shortcuts import render
 from django.utils import timezone
 
 from clusters import members
@@ -11,7 +11,7 @@ from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
 from common.facts import facts
 from common.guards import signed_in
-from common.pages import form_page, press
+from common.pages import form_page
 from common.pagination import page_of
 from common.templatetags.kit import MOST_MARKS
 from common.wording import count, listed
@@ -122,22 +122,6 @@ def detail(request, meeting):
         context["undelivered"] = Email.objects.about(*meeting.invited_by).failed().in_short()
         context["may_invite"] = roles_of(request.user).may_in_several_groups(Permission.MEETING_SCHEDULE)
     return render(request, "meetings/detail.html", context)
-
-
-@requires(Permission.MEETING_MOVE, on=Meeting)
-def remind(request, meeting):
-    """Ask the schools that haven't answered once more."""
-    if request.method == "POST":
-        press(
-            request,
-            lambda: actions.remind_schools(meeting, by=request.user),
-            lambda people: (
-                f"We’re reminding {count(people, 'person', 'people')} now, unless we already have today."
-                if people
-                else "There’s nobody left to remind."
-            ),
-        )
-    return redirect(meeting)
 
 
 @requires(Permission.MEETING_CANCEL, on=Meeting)

@@ -8,7 +8,6 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from common import separate
-from meetings import actions
 from meetings.answers import emails
 from meetings.answers.actions import answer
 from meetings.answers.links import owner_of_reply_address, read_reply_address
@@ -16,6 +15,7 @@ from meetings.answers.models import Answer
 from meetings.calendars import incoming
 from meetings.invited import invited_to
 from meetings.models import Meeting
+from meetings.reminders import actions as reminders
 from outbox import actions as outbox
 from outbox import bounces
 
@@ -79,7 +79,7 @@ def _keep(reply, question):
     if reply.comment:
         emails.commented(question, reply.comment, address=other_address)
     if reply.sequence < meeting.schedule_version:
-        actions.ask_again(meeting, question.person)
+        reminders.ask_again(meeting, question.person)
         return
     if reply.suggests:
         emails.suggested(question, reply.suggests)

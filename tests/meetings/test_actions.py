@@ -18,6 +18,7 @@ from meetings.answers.actions import answer
 from meetings.emails import please_answer
 from meetings.minutes.actions import begin, name_note_taker
 from meetings.models import Answer, Meeting, Reminder
+from meetings.reminders import actions as reminders
 from outbox.models import Email
 from tests import factories
 from tests.leaving import person_leaves, school_leaves, takes_over
@@ -219,12 +220,12 @@ def test_whoever_runs_the_meeting_reminds_those_schools_once_a_day(cast, meeting
     answer(meeting, cast.brook_lane, choice=COMING, by=cast.organiser)
 
     for _ in range(2):
-        assert actions.remind_schools(meeting, by=cast.organiser) == 1
+        assert reminders.remind_schools(meeting, by=cast.organiser) == 1
     assert reminded() == [(cast.member.email, "Reminder")]
 
     now.move_to(meeting.starts_at)
     with pytest.raises(ValidationError, match="This meeting has begun"):
-        actions.remind_schools(meeting, by=cast.organiser)
+        reminders.remind_schools(meeting, by=cast.organiser)
 
 
 def test_the_day_before_everyone_is_reminded_who_may_come(cast, meeting, now):
@@ -241,7 +242,7 @@ def test_the_day_before_everyone_is_reminded_who_may_come(cast, meeting, now):
 def test_four_workers_at_once_remind_once(meeting, now):
     now.move_to(A_DAY_BEFORE)
 
-    at_once(*[lambda: actions.remind(meeting)] * 4)
+    at_once(*[lambda: reminders.remind(meeting)] * 4)
 
     assert len(reminded()) == 2
 
@@ -261,7 +262,7 @@ def test_reminders_that_go_out_while_the_meeting_moves_say_nothing_of_the_old_ti
             change(meeting, by=cast.organiser, host_school=cast.moss_bank)
             reminding = [
                 pool.submit(do, tasks.remind),
-                pool.submit(do, lambda: actions.remind_schools(meeting, by=cast.organiser)),
+                pool.submit(do, lambda: reminders.remind_schools(meeting, by=cast.organiser)),
             ]
             while cursor.rowcount < 2:  # until both wait
                 sleep(0.05)
