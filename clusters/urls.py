@@ -21,8 +21,8 @@ from clusters.successions import views as successions
 
 app_name = "clusters"
 urlpatterns = [
-    path("account/invitation/", people.join, name="join"),
-    path("account/invitation/<str:token>/", people.open_invitation, name="open_invitation"),
+    path("account/invitation/", joining.join, name="join"),
+    path("account/invitation/<str:token>/", joining.open_invitation, name="open_invitation"),
     path("your-interests/", interests.declare, name="declare"),
     # This address must stay: deploy/portal opens it to check a release, and older releases have no other.
     path("grouping-model/", maps.clusters_and_schools, name="clusters_and_schools"),

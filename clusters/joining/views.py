@@ -1,17 +1,35 @@
-"""Invite all head teachers of an area from one list, and remind those who haven't joined."""
+"""Invite all head teachers of an area from one list, remind those who haven't joined, and join by the emailed link."""
 
 from collections import defaultdict
 
+from allauth.account.forms import LoginForm
+from django.conf import settings
+from django.contrib import messages
+from django.shortcuts import redirect, render
+from django.views.decorators.cache import never_cache
+from django.views.decorators.debug import sensitive_post_parameters
+
+from accounts import actions as accounts
+from accounts import attempts
+from accounts.forms import JoinForm
+from accounts.models import Invitation
+from clusters import members
 from clusters.joining import actions
 from clusters.joining.forms import InvitationsForm
-from clusters.models import LocalAuthority, Post
+from clusters.models import Grant, LocalAuthority, Post
 from clusters.permissions.guard import requires
-from clusters.permissions.table import Permission, job_name
+from clusters.permissions.table import (
+    Permission,
+    job_name,
+)
 from common import dates
+from common.guards import public
 from common.pages import form_page
 from common.wording import count, listed, lower_first
 
 SHOWN = 20
+OPENED = "invitation"
+"""Under this name a session keeps which invitation was opened."""
 
 
 @requires(Permission.AREA_RUN, on=LocalAuthority)
@@ -108,3 +126,65 @@ def remind_all(request, authority):
         done=lambda number: f"{count(number, 'reminder')} {'is' if number == 1 else 'are'} on the way.",
         back="home",
     )
+
+
+@public
+@never_cache
+def open_invitation(request, token):
+    """Where the email leads. Goes on at an address without the token, which no history, log or Referer then keeps."""
+    request.session[OPENED] = accounts.hash_of(token)
+    return redirect("clusters:join")
+
+
+@public
+@never_cache
+@sensitive_post_parameters("password")
+def join(request):
+    """Accept an invitation and create the account, or learn why that isn't possible."""
+    opened = Invitation.objects.with_hash(request.session.get(OPENED, ""))
+    if opened and request.user == opened.user:
+        messages.info(request, "You’ve already joined.")
+        return redirect("home")
+    problem = "unknown" if opened is None else "foreign" if request.user.is_authenticated else opened.problem
+    if problem:
+        status = {"unknown": 404, "foreign": 409}.get(problem, 410)
+        page = {"invitation": opened, "problem": problem}
+        return render(request, "clusters/joining/join_problem.html", page, status=status)
+
+    def accept(form):
+        user = actions.join(opened, **form.cleaned_data)
+        del request.session[OPENED]
+        attempts.forget(request, "password", user.email)  # they may have tried to sign in before they joined
+        login = LoginForm({"login": user.email, "password": form.cleaned_data["password"]}, request=request)
+        login.full_clean()
+        grant = Grant.objects.for_guard().labelled(opened.about).first()
+        return login.login(request, redirect_url=grant and grant.page)
+
+    post = actions.post_of(opened)
+    refusal = (post.problem or members.why_not_in_force(post)) if post else actions.why_too_late(opened)
+    inviter = f"{opened.invited_by} invites you" if opened.invited_by else "You are invited"
+    response = form_page(
+        request,
+        JoinForm(request.POST or None, user=opened.user),
+        accept,
+        title=f"Join {settings.PORTAL_NAME}",
+        lead=f"{inviter} as {opened.purpose}.",
+        about="accounts/_join_with_organisation.html" if settings.ORGANISATIONS and not refusal else "",
+        happens=[
+            f"You’ll sign in with the email address {opened.email}",
+            f"You can accept until {actions.accept_until(opened)}",
+            "If this isn’t for you, close this page. Nobody else can join with your address",
+        ],
+        shows=(
+            str(opened.pk),
+            "You’ve opened another invitation since. This is that one. Use the email’s link for the other.",
+        ),
+        refusal=refusal,
+        is_for_role=bool(post),
+        button="Accept and join",
+        done=lambda _: f"Welcome, {request.user}. You have joined {settings.PORTAL_NAME}.",
+        back="home",
+    )
+    if request.user.is_authenticated:
+        attempts.remember_browser(response, request.user.email)
+    return response

@@ -12,13 +12,12 @@ from django.utils import timezone
 
 from accounts import actions as accounts
 from clusters import history, leaving, members
-from clusters.models import Grant, Group, LocalAuthority, Post
+from clusters.models import Group, LocalAuthority, Post
 from clusters.people import emails
 from clusters.periods import TIME_TO_ACCEPT, oldest_to_accept
 from clusters.permissions.table import ACCOUNTABLE, Job, Permission
 from common import constraints, dates
 from outbox import actions as outbox
-from outbox.models import label_of
 
 IN_CHARGE = (Job.HEAD, Job.CHAIR_OF_GOVERNORS, Job.CHAIR, Job.ORGANISER, Job.OFFICER)
 RESEND_AFTER = timedelta(minutes=1)
@@ -91,42 +90,6 @@ def found(group, *, by):
     constraints.save(post)
     _record(f"started the group as its organiser{until}", post, by=by)
     return post
-
-
-@transaction.atomic
-def join(invitation, *, name, password):
-    """Create the account of the invited person, with the post that the `invitation` is for; return them. What else they
-    are invited to waits for their answer. Raises ValidationError if the invitation can't be used."""
-    if post := post_of(invitation):
-        # Lock it before the person, as everywhere. `locked()` would fail if erasing them has just deleted it.
-        Post.objects.select_for_update(no_key=True).filter(pk=post.pk).first()
-    elif refusal := why_too_late(invitation):
-        raise ValidationError(refusal)
-    user = accounts.accept(invitation, name=name, password=password)
-    if post:
-        accept(post, by=user)
-    return user
-
-
-def post_of(invitation):
-    """The offered post that `invitation` is for; None if it's for something else."""
-    return next((each for each in Post.objects.offered_to(invitation.user) if label_of(each) == invitation.about), None)
-
-
-def accept_until(invitation):
-    """The last moment to accept `invitation`, in words. A grant may end before the link expires."""
-    grant = Grant.objects.labelled(invitation.about).first()
-    if grant and grant.ends_on and dates.midnight(grant.ends_on) < invitation.expires_at:
-        return dates.day(grant.last_day)
-    return dates.moment(invitation.expires_at)
-
-
-def why_too_late(invitation):
-    """Says so if the post or grant that `invitation` is for has ended before its link expires; else empty."""
-    if (grant := Grant.objects.labelled(invitation.about).first()) and grant.is_over:
-        return f"You could read {grant.subject} until {dates.day(grant.last_day)}. Ask for a new invitation."
-    post = Post.objects.labelled(invitation.about).first()
-    return post.problem if post and post.is_over else ""
 
 
 @transaction.atomic

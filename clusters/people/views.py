@@ -1,24 +1,15 @@
-"""Inviting people to posts, joining, handing over, terms of office, ending posts."""
+"""Inviting people to posts, handing over, terms of office, ending posts."""
 
 from datetime import timedelta
 
-from allauth.account.forms import LoginForm
-from django.conf import settings
-from django.contrib import messages
 from django.core.exceptions import PermissionDenied
-from django.shortcuts import redirect, render
+from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils import timezone
-from django.views.decorators.cache import never_cache
-from django.views.decorators.debug import sensitive_post_parameters
 
-from accounts import actions as accounts
-from accounts import attempts
-from accounts.forms import JoinForm
-from accounts.models import Invitation
 from clusters import members
 from clusters.governors import actions as governors
-from clusters.models import Grant, Group, LocalAuthority, Membership, Post, School
+from clusters.models import Group, LocalAuthority, Membership, Post, School
 from clusters.people import actions
 from clusters.people.forms import HandOverForm, InvitationForm, JobsForm, RepresentativesForm, TermForm
 from clusters.people.models import Category
@@ -33,12 +24,8 @@ from clusters.permissions.table import (
     job_name,
 )
 from common import dates
-from common.guards import public
 from common.pages import form_page
 from common.wording import has_last_name
-
-OPENED = "invitation"
-"""Under this name a session keeps which invitation was opened."""
 
 
 @requires(Permission.SCHOOL_INVITE_PEOPLE, on=School)
@@ -293,65 +280,3 @@ def term(request, post):
         back=reverse("clusters:people", args=[post.school_id]),
         back_name="People and roles",
     )
-
-
-@public
-@never_cache
-def open_invitation(request, token):
-    """Where the email leads. Goes on at an address without the token, which no history, log or Referer then keeps."""
-    request.session[OPENED] = accounts.hash_of(token)
-    return redirect("clusters:join")
-
-
-@public
-@never_cache
-@sensitive_post_parameters("password")
-def join(request):
-    """Accept an invitation and create the account, or learn why that isn't possible."""
-    opened = Invitation.objects.with_hash(request.session.get(OPENED, ""))
-    if opened and request.user == opened.user:
-        messages.info(request, "You’ve already joined.")
-        return redirect("home")
-    problem = "unknown" if opened is None else "foreign" if request.user.is_authenticated else opened.problem
-    if problem:
-        status = {"unknown": 404, "foreign": 409}.get(problem, 410)
-        page = {"invitation": opened, "problem": problem}
-        return render(request, "clusters/people/join_problem.html", page, status=status)
-
-    def accept(form):
-        user = actions.join(opened, **form.cleaned_data)
-        del request.session[OPENED]
-        attempts.forget(request, "password", user.email)  # they may have tried to sign in before they joined
-        login = LoginForm({"login": user.email, "password": form.cleaned_data["password"]}, request=request)
-        login.full_clean()
-        grant = Grant.objects.for_guard().labelled(opened.about).first()
-        return login.login(request, redirect_url=grant and grant.page)
-
-    post = actions.post_of(opened)
-    refusal = (post.problem or members.why_not_in_force(post)) if post else actions.why_too_late(opened)
-    inviter = f"{opened.invited_by} invites you" if opened.invited_by else "You are invited"
-    response = form_page(
-        request,
-        JoinForm(request.POST or None, user=opened.user),
-        accept,
-        title=f"Join {settings.PORTAL_NAME}",
-        lead=f"{inviter} as {opened.purpose}.",
-        about="accounts/_join_with_organisation.html" if settings.ORGANISATIONS and not refusal else "",
-        happens=[
-            f"You’ll sign in with the email address {opened.email}",
-            f"You can accept until {actions.accept_until(opened)}",
-            "If this isn’t for you, close this page. Nobody else can join with your address",
-        ],
-        shows=(
-            str(opened.pk),
-            "You’ve opened another invitation since. This is that one. Use the email’s link for the other.",
-        ),
-        refusal=refusal,
-        is_for_role=bool(post),
-        button="Accept and join",
-        done=lambda _: f"Welcome, {request.user}. You have joined {settings.PORTAL_NAME}.",
-        back="home",
-    )
-    if request.user.is_authenticated:
-        attempts.remember_browser(response, request.user.email)
-    return response

@@ -8,6 +8,7 @@ import time_machine
 from django.utils import timezone
 
 from clusters import actions as groups
+from clusters.joining import actions as joining
 from clusters.models import Post, School, SchoolInvitation
 from clusters.people import actions as posts
 from common.dates import LONDON
@@ -150,7 +151,7 @@ def accepted(held, password=None):
     """The person of `held`, a post or an office, once they have pressed Accept; those who are new join with it."""
     if held.user.has_joined:
         return posts.accept(held, by=held.user).user
-    return posts.join(held.user.invitations.open().first(), name=held.user.name, password=password)
+    return joining.join(held.user.invitations.open().first(), name=held.user.name, password=password)
 
 
 def organiser(group):

@@ -13,8 +13,8 @@ from django.utils import timezone
 from accounts.models import User
 from clusters.actions import close
 from clusters.grants import actions
+from clusters.joining import actions as joining
 from clusters.models import Grant, HistoryLine
-from clusters.people import actions as people
 from clusters.permissions.table import Permission
 from home.personal_data.actions import erase
 from outbox.models import Email, News
@@ -247,7 +247,7 @@ def test_nobody_makes_an_account_for_access_that_has_ended(cast, give):
     Grant.objects.update(starts_on="2026-11-20", ends_on="2026-11-22")
 
     with pytest.raises(ValidationError, match="until Saturday 21 November 2026"):
-        people.join(invitation, name="A reader", password="a long enough pass phrase")
+        joining.join(invitation, name="A reader", password="a long enough pass phrase")
 
 
 @pytest.mark.parametrize(("days", "until"), [(3, "Wednesday 25 November 2026"), (60, "Monday 7 December 2026, ")])

@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from accounts.models import Invitation
 from clusters import members
+from clusters.joining import actions as joining
 from clusters.models import HistoryLine, Post, School
 from clusters.people import actions
 from clusters.permissions.table import Job
@@ -149,7 +150,7 @@ def test_joining_accepts_what_the_link_was_for_and_nothing_else(invite):
     post, other = invite(), invite(job=Job.GOVERNORS_CLERK)
     link = post.user.invitations.get(about=f"clusters.post:{post.pk}")
 
-    actions.join(link, name="Deputy head", password=factories.PASSWORD)
+    joining.join(link, name="Deputy head", password=factories.PASSWORD)
 
     assert [bool(Post.objects.get(pk=each.pk).accepted_at) for each in (post, other)] == [True, False]
 
@@ -331,7 +332,7 @@ def test_joining_and_withdrawing_at_once_leave_one_truth(cast, invite):
     invitation = post.user.invitations.get()
 
     at_once(
-        lambda: actions.join(invitation, name="Deputy", password=factories.PASSWORD),
+        lambda: joining.join(invitation, name="Deputy", password=factories.PASSWORD),
         lambda: actions.withdraw(post, by=cast.officer),
     )
 

@@ -13,6 +13,7 @@ from django.utils import timezone
 from accounts import actions
 from accounts.models import Invitation, User
 from clusters.grants import actions as grants
+from clusters.joining import actions as joining
 from clusters.models import Grant
 from clusters.people import actions as posts
 from outbox.models import label_of
@@ -218,7 +219,7 @@ def test_the_link_makes_no_account_once_the_role_has_ended(cast, client, time_ma
     assert "Accept and join" not in text(shown)
     assert "is no longer open" in text(shown)
     with pytest.raises(ValidationError, match="is no longer open"):
-        posts.join(post.user.invitations.latest("pk"), **JOINING)
+        joining.join(post.user.invitations.latest("pk"), **JOINING)
 
 
 def test_someone_who_tried_to_sign_in_before_they_joined_can_still_join(client, link):
