@@ -6,7 +6,7 @@ of schools go stale, so only URNs are read.
 
 from clusters.models import School, Succession
 from clusters.register import rows
-from clusters.successions import actions as successions
+from clusters.successions import register as successions
 
 FORWARDS = {"Successor", "Successor - merged", "Successor - amalgamated", "Successor - Split School"}
 BACKWARDS = {"Predecessor", "Predecessor - merged", "Predecessor - amalgamated", "Predecessor - Split School"}

@@ -13,7 +13,7 @@ from clusters.register import rows
 from clusters.register.files import WrongFile
 from clusters.register.rows import COLUMNS, BadRow
 from clusters.reorganisations.followers import codes_now
-from clusters.successions import actions as successions
+from clusters.successions import register as successions
 from clusters.transfers import actions as transfers
 from common.dates import short_day
 

@@ -1,8 +1,12 @@
-"""How a school takes over one membership of the school that it follows. The caller has locked the group."""
+"""How a membership ends with its school, and how the school that follows takes it over. The caller has locked the
+group, with `lock_groups_of`."""
+
+from django.utils import timezone
 
 from clusters import actions as groups
 from clusters import emails, history
-from clusters.models import Membership
+from clusters.models import Group, Membership, Succession
+from clusters.successions.models import LONG_BEFORE, ONE_DAY
 from common.dates import short_day
 
 
@@ -64,3 +68,44 @@ def join_beside(old, days, *, by):
         starts_on = max(day, old.starts_on)
         if groups.put_in(old.group, [successor], starts_on=starts_on, by=by).new:
             emails.school_split_off(successor, old, starts_on, by=by)
+
+
+def end(membership, ends_on, *, by):
+    if not membership.ended_with_school:
+        membership.would_end_on = membership.ends_on
+    membership.ends_on, membership.ended_with_school = ends_on, True
+    membership.save(update_fields=["ends_on", "would_end_on", "ended_with_school"])
+    school, group = membership.school, membership.group
+    last_day = short_day(ends_on - ONE_DAY)
+    text = f"ended the membership of {school} in {group} after {last_day}: it closed or was followed by another"
+    history.record(text, by=by, group=group, school=school)
+
+
+def announce_closure(membership, *, by):
+    """Tell the group of `membership` that its school has closed: once for each day of closing."""
+    day = membership.school.closes_on
+    if Membership.objects.filter(pk=membership.pk).exclude(closing_told_on=day).update(closing_told_on=day):
+        emails.school_closed(membership, by=by)
+
+
+def ended_lately(schools):
+    """The memberships of open groups that ended in the last year because one of `schools` closed."""
+    ended = Membership.objects.filter(school__in=schools, ended_with_school=True, group__closed_at=None)
+    return ended.filter(ends_on__gt=timezone.localdate() - LONG_BEFORE).select_related("school", "group").order_by("pk")
+
+
+def awaited_successors(schools):
+    """{school's id: URNs of its successors} for those of `schools` of whose successors none is in the portal."""
+    found = {}
+    for link in Succession.objects.not_dismissed().filter(predecessor__in=schools).order_by("successor_urn"):
+        found.setdefault(link.predecessor_id, []).append(link)
+    return {
+        school: [link.successor_urn for link in links]
+        for school, links in found.items()
+        if not any(link.successor_id for link in links)
+    }
+
+
+def lock_groups_of(schools):
+    """Whoever else would change the schools of these schools' groups waits."""
+    list(Group.objects.locked().filter(pk__in=Membership.objects.filter(school__in=schools).values("group")))

@@ -13,6 +13,7 @@ from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from clusters.schools.models import School, school_names
 
+ONE_DAY = timedelta(days=1)
 SPLIT = "Split School"
 """How the register's `link_type` ends where a school splits."""
 JUST_BEFORE = timedelta(days=31)
@@ -25,6 +26,14 @@ def opens_in_place(school, successor):
     """Whether `successor` is known to be new, and wasn't there beside `school` before."""
     before = JUST_BEFORE if school.closes_on and not school.closing_is_assumed else LONG_BEFORE
     return bool(successor.opened_on) and successor.opened_on > (school.closes_on or timezone.localdate()) - before
+
+
+def day_of_move(school, successor):
+    """The day on which `successor` takes the place of `school`, or None if the register does not say. One that was
+    there before takes it when `school` closes."""
+    if opens_in_place(school, successor):
+        return successor.opened_on
+    return school.closes_on and school.closes_on + ONE_DAY
 
 
 def _has_earlier_link():

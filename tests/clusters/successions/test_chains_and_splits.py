@@ -6,7 +6,7 @@ import pytest
 from django.db import transaction
 
 from clusters.models import School, SchoolInvitation, Succession
-from clusters.successions import actions
+from clusters.successions import actions, register
 from meetings.attendance.register import asked_afterwards
 from tests import factories
 from tests.closing import follows
@@ -148,7 +148,7 @@ def test_a_school_that_split_off_earlier_does_not_take_the_place_of_the_old_one(
     closing.update(closes_on=date(2027, 12, 31))
 
     with transaction.atomic():
-        actions.follow_changes({school.pk: before}, report=None, by=None)
+        register.follow_changes({school.pk: before}, report=None, by=None)
 
     assert not any("takes the place" in line for line in news_to(cast.officer))
     time_machine.move_to(datetime(2028, 1, 10, 9, tzinfo=UTC))

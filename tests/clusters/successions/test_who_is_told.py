@@ -13,7 +13,7 @@ from clusters.models import Group, School
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from clusters.register.files import Report
-from clusters.successions import actions
+from clusters.successions import actions, register
 from outbox.models import Email
 from tests import factories
 from tests.closing import follows
@@ -121,7 +121,7 @@ def test_organisers_hear_that_a_school_closed_once_its_conversion_is_dismissed(c
 
 def test_organisers_who_heard_that_a_school_closed_do_not_hear_it_again(cast, old, academy, news_to):
     with transaction.atomic():
-        actions.end_memberships([old], report=Report(), by=cast.officer)
+        register.end_memberships([old], report=Report(), by=cast.officer)
     heard = news_to(cast.organiser)
 
     actions.dismiss(follows(academy, old), by=cast.officer)
@@ -131,11 +131,11 @@ def test_organisers_who_heard_that_a_school_closed_do_not_hear_it_again(cast, ol
 
 def test_organisers_hear_again_of_a_closure_that_was_taken_back_in_between(cast, old, news_to):
     with transaction.atomic():
-        actions.end_memberships([old], report=Report(), by=cast.officer)
+        register.end_memberships([old], report=Report(), by=cast.officer)
         School.objects.filter(pk=old.pk).update(status="open", closes_on=None)
-        actions.follow_changes({old.pk: old}, report=Report(), by=cast.officer)
+        register.follow_changes({old.pk: old}, report=Report(), by=cast.officer)
         old.save()
-        actions.end_memberships([old], report=Report(), by=cast.officer)
+        register.end_memberships([old], report=Report(), by=cast.officer)
 
     assert ["has closed" in line for line in news_to(cast.organiser)] == [True, False, False, True]
 
@@ -145,7 +145,7 @@ def test_organisers_hear_that_a_conversion_waits_unless_it_is_decided_first(cast
     link = follows(academy, old)
     with transaction.atomic():
         for _ in range(2):
-            actions.end_memberships([old], report=Report(), by=cast.officer)
+            register.end_memberships([old], report=Report(), by=cast.officer)
     assert ["governance officer has confirmed" in line for line in news_to(cast.organiser)] == [True]
 
     decide(link, by=cast.officer)
@@ -159,7 +159,7 @@ def test_a_group_of_another_council_hears_that_it_must_invite_the_academy(cast, 
     follows(academy, old)
 
     with transaction.atomic():
-        actions.end_memberships([old], report=Report(), by=cast.officer)
+        register.end_memberships([old], report=Report(), by=cast.officer)
 
     assert news_to(organiser)[-1].endswith("until the group has invited that school and it has joined")
 
@@ -171,7 +171,7 @@ def test_confirming_leaves_the_warning_about_another_councils_group(cast, news_t
     factories.cluster("Border cluster", old, area=cast.far_away.authority)
     link = follows(factories.school("Moss Bank Academy", opened_on=last_day + timedelta(days=1)), old)
     with transaction.atomic():
-        actions.end_memberships([old], report=Report(), by=cast.officer)
+        register.end_memberships([old], report=Report(), by=cast.officer)
 
     actions.confirm(link, by=cast.officer)
 

@@ -12,6 +12,7 @@ from clusters.people import actions as people
 from clusters.permissions.table import Job
 from clusters.register.files import Report
 from clusters.successions import actions as successions
+from clusters.successions import register
 from config.tasks import end_roles_after_closures
 from home.leaving import actions
 from tests import factories
@@ -30,8 +31,8 @@ def register_says(school, status="closed", closes_on=LAST_DAY):
     before = School.objects.get(pk=school.pk)
     School.objects.filter(pk=school.pk).update(status=status, closes_on=closes_on)
     school.refresh_from_db()
-    successions.follow_changes({school.pk: before}, report=Report(), by=None)
-    successions.end_memberships([school] if school.is_closed else [], report=Report(), by=None)
+    register.follow_changes({school.pk: before}, report=Report(), by=None)
+    register.end_memberships([school] if school.is_closed else [], report=Report(), by=None)
 
 
 @pytest.fixture
