@@ -6,6 +6,7 @@ from ledger import views
 from ledger.corrections import views as corrections
 from ledger.finance import views as finance
 from ledger.funds import views as funds
+from ledger.lists import views as lists
 from ledger.payment_terms import views as payment_terms
 from ledger.payments import views as payments
 from ledger.recharges import views as recharges
@@ -14,7 +15,7 @@ from ledger.statements import views as statements
 
 app_name = "ledger"
 urlpatterns = [
-    path("costs/", views.list_, name="list"),
+    path("costs/", lists.list_, name="list"),
     path("costs/<int:pk>/", views.detail, name="detail"),
     path("costs/files/<int:pk>/", views.file, name="file"),
     path("costs/<int:pk>/trail/", views.trail, name="trail"),
@@ -41,9 +42,9 @@ urlpatterns = [
     path("costs/payments/<int:pk>/undo/", payments.undo_payment, name="undo_payment"),
     path("costs/funds/<int:pk>/", funds.fund, name="fund"),
     path("costs/funds/<int:pk>/enter/", funds.enter, name="enter_fund"),
-    path("groups/<slug:slug>/costs/", views.accounts, name="accounts"),
-    path("groups/<slug:slug>/costs.csv", views.accounts_csv, name="accounts_csv"),
-    path("groups/<slug:slug>/costs.xlsx", views.accounts_xlsx, name="accounts_xlsx"),
+    path("groups/<slug:slug>/costs/", lists.accounts, name="accounts"),
+    path("groups/<slug:slug>/costs.csv", lists.accounts_csv, name="accounts_csv"),
+    path("groups/<slug:slug>/costs.xlsx", lists.accounts_xlsx, name="accounts_xlsx"),
     path("groups/<slug:slug>/costs/new/", views.draft, name="draft"),
     path("schools/<int:pk>/silence/", shares.silence, name="silence"),
     path("schools/<int:pk>/statement/", statements.statement, name="statement"),

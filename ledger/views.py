@@ -1,32 +1,27 @@
-"""Pages of shared invoices: lists, one of them, adding and changing it, and what is done with it."""
+"""Pages of shared invoices: one of them, adding and changing it, and what is done with it."""
 
 import copy
-from dataclasses import replace
 from functools import partial
 
 from django.core.exceptions import ValidationError
 from django.shortcuts import render
 
 from clusters import members
-from clusters.models import Group, School
+from clusters.models import Group
 from clusters.permissions.guard import requires
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
-from clusters.schools.models import NAME_COLUMNS
 from common import dates, exports
 from common.editing import show_instead
-from common.guards import signed_in
 from common.money import pounds
 from common.pages import checksum, form_page, lost_files
-from common.pagination import newest_first
-from common.todo import AT_MOST
 from common.wording import listed
 from documents.views import download
-from ledger import actions, home, refusals
+from ledger import actions, refusals
 from ledger import trail as trails
 from ledger.emails import schools_told
 from ledger.forms import AskForm, CancelForm, ChangeForm, InvoiceForm, IssueForm
-from ledger.models import Fund, InvoiceFile, Recharge, SharedInvoice, with_status
+from ledger.models import InvoiceFile, SharedInvoice, with_status
 from ledger.overview import Overview
 from ledger.parties import is_deserted
 from ledger.preview import Preview
@@ -38,88 +33,11 @@ from ledger.vat import cost_of
 from meetings.models import Decision
 from meetings.terms import closures
 
-HEADER = ["Number", "Credits or corrects", "What was bought", "Status", "Invoice date", "Posting date"]
-HEADER += ["CFR code", "Supplier", "Invoice number", "Net", "VAT", "Total", "Split", "Decision"]
-HEADER += ["Added by", "Issued by", "Why it cancels or corrects", "Fund", "Into the fund"]
-
 CORRECT_INSTEAD = "If the cost or a share is wrong, whoever added it or manages the group’s money can correct it."
 HAS_CLOSED = "{} has closed, so nobody there is told. Settle any payment or refund with its council or trust."
 ADDED_ONCE = "The portal won’t add it again by itself. If only an amount or a date is wrong, change that instead"
 NOT_AGAIN = "The group is closed, so it can’t be added again"
 HAS_CHANGED = "Someone has just changed this shared invoice. Go back and check it first."
-
-
-@signed_in
-def list_(request):
-    """What this person has to do about costs, and the shared invoices of their groups, the newest first."""
-    page = _newest(SharedInvoice.objects.where(request.user, may=Permission.INVOICE_VIEW), request, is_scattered=True)
-    groups = list(Group.objects.where(request.user, may=Permission.ACCOUNTS_VIEW).active().own_first(request.user))
-    schools = School.objects.where(request.user, may=Permission.STATEMENT_VIEW)
-    schools = list(schools.only(*NAME_COLUMNS, "status"))
-    owed, owes = Recharge.objects.left_for(schools)
-    to_do = home.to_do_by_kind(request.user)
-    to_pay = [thing.to_pay_pence for things in to_do.values() for thing in things if thing.to_pay_pence]
-    context = {
-        "to_do_by_kind": to_do,
-        "page": page,
-        "groups": groups,
-        "adds_to": next((group for group in groups if request.user.has_perm(Permission.INVOICE_DRAFT, group)), None),
-        "schools": schools,
-        "owed": owed,
-        "owes": owes,
-        "not_listed": owes - sum(to_pay),
-        "lists_all_due": len(to_pay) < AT_MOST,
-    }
-    return render(request, "ledger/list.html", context)
-
-
-@requires(Permission.ACCOUNTS_VIEW, on=Group)
-def accounts(request, group):
-    """The shared invoices of a group, and its funds."""
-    page, funds = _newest(SharedInvoice.objects.of_group(group), request), Fund.objects.of_group(group).for_listing()
-    return render(request, "ledger/accounts.html", {"group": group, "page": page, "funds": funds})
-
-
-def _newest(invoices, request, *, is_scattered=False):
-    page = newest_first(invoices.for_table(), request, is_scattered=is_scattered)
-    return replace(page, rows=with_status(page.rows))
-
-
-@requires(Permission.ACCOUNTS_VIEW, on=Group)
-def accounts_csv(request, group):
-    return exports.csv_response(f"costs-{group.slug}", HEADER, _rows(group))
-
-
-@requires(Permission.ACCOUNTS_VIEW, on=Group)
-def accounts_xlsx(request, group):
-    return exports.xlsx_response(f"costs-{group.slug}", HEADER, _rows(group))
-
-
-def _rows(group):
-    joined = ("decision", "cancels", "corrects", "drafted_by", "issued_by", "into_fund", "from_fund")
-    invoices = SharedInvoice.objects.of_group(group).for_listing().select_related(*joined).order_by("-pk")
-    for invoice in with_status(invoices):
-        earlier, fund = invoice.cancels or invoice.corrects, invoice.into_fund or invoice.from_fund
-        amounts = [exports.amount(pence) for pence in (invoice.net_pence, invoice.vat_pence, invoice.gross_pence)]
-        yield [
-            invoice.number,
-            earlier and earlier.number,
-            invoice.title,
-            invoice.status,
-            invoice.invoiced_on,
-            invoice.posting_on,
-            invoice.cfr_code,
-            invoice.supplier,
-            invoice.invoice_reference,
-            *([None] * 3 if invoice.withdrawn_at else amounts),  # so that the columns add up
-            invoice.get_split_display(),
-            str(invoice.decision or ""),
-            str(invoice.drafted_by),
-            str(invoice.issued_by or ""),
-            invoice.reason,
-            str(fund or ""),
-            exports.amount(invoice.for_fund_pence) if fund and invoice.is_issued else None,
-        ]
 
 
 @requires(Permission.INVOICE_VIEW, on=SharedInvoice)
