@@ -291,12 +291,14 @@ def take_out(membership, *, ends_on, by):
         raise ValidationError(f"{membership.school} has already been removed from the group.") from None
     if membership.ends_on and (membership.is_over or membership.ends_on <= ends_on):
         leaves = f"{membership.school} is already leaving the group on {dates.day(membership.ends_on)}"
-        raise ValidationError(f"{leaves}. To stay longer, it must be added to the group again from that day.")
+        raise ValidationError(f"{leaves}. To stay longer, it must be kept in the group first.")
     if ends_on < membership.starts_on:
         raise ValidationError("The end date must be the same as or after the start date.")
     for each in leaving.taking_its_place(membership):
         history.record(f"took {each.school} out of {group} before it joined", by=by, group=group, school=each.school)
         each.delete()
+    if any(each.is_to_stay() for each in group.school_invitations.unanswered().filter(school=membership.school)):
+        stop_inviting(group, membership.school)  # accepting it would now leave a gap
     membership.ends_on, membership.ended_with_school = ends_on, False  # so no successor takes its place
     if membership.is_to_come and ends_on == membership.starts_on:
         membership.delete()
@@ -382,9 +384,8 @@ def _add(group, school, *, starts_on, by):
     """Make `school` a member of `group` on the word of `by`, who may agree for it. One that was to leave on that day
     stays instead."""
     if membership := group.memberships.of_school(school).leaving_on(starts_on).first():
+        emails.school_stays(membership, by=by)
         membership.ends_on = None
-        to = [*members.organisers(group), *members.leaders_of(school)]
-        outbox.tell(f"{school} is staying in the group after all", to=to, about=group, must_act=True, by=by)
     else:
         membership = Membership(group=group, school=school, starts_on=starts_on, added_at=timezone.now())
     membership.accepted_at = (membership.accepted_at or timezone.now()) if leads(school, by) else None
@@ -397,7 +398,7 @@ def _add(group, school, *, starts_on, by):
 
 
 def stop_inviting(group, school):
-    """Withdraw the invitation of `school`, which has come into `group` another way. The caller has locked the group."""
+    """Withdraw the invitation of `school` to `group`, which no longer applies. The caller has locked the group."""
     invitations = SchoolInvitation.objects.unanswered().filter(group=group, school=school)
     for invitation in invitations:
         outbox.withdraw(about=invitation)

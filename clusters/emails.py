@@ -58,6 +58,7 @@ def school_invited(invitation, to, *, by):
         about=invitation,
         reply_to=by.email,
         invitation=invitation,
+        is_to_stay=invitation.is_to_stay(),
         inviter=by,
         role=members.job_title_of(by),
     )
@@ -72,13 +73,15 @@ def school_without_head_invited(invitation, *, by):
 
 def school_accepted(invitation, *, by):
     """Whoever invited the school hears that it joins, and so does its head teacher if someone else accepted."""
-    outbox.tell(f"{invitation.school} is joining", to=_who_invited(invitation), about=invitation.group, by=by)
+    line = f"{invitation.school} {'has agreed to stay' if invitation.is_to_stay() else 'is joining'}"
+    outbox.tell(line, to=_who_invited(invitation), about=invitation.group, by=by)
     _tell_heads(f"{by} accepted this invitation for your school", invitation, by=by)
 
 
 def school_declined(invitation, *, by):
     """Whoever invited the school hears that it won't join, and so does its head teacher if someone else said that."""
-    outbox.tell(f"{invitation.school} won’t join", to=_who_invited(invitation), about=invitation.group, by=by)
+    line = f"{invitation.school} won’t {'stay' if invitation.is_to_stay() else 'join'}"
+    outbox.tell(line, to=_who_invited(invitation), about=invitation.group, by=by)
     _tell_heads(f"{by} declined this invitation for your school", invitation, by=by)
 
 
@@ -212,6 +215,20 @@ def school_left(membership, *, successors=(), by):
     elif membership.is_over:
         line = f"{membership.school} has left: its last day was {dates.day(membership.last_day)}"
     else:
-        line = f"{membership.school} is leaving: its last day is {dates.day(membership.last_day)}"
+        line = _is_leaving(membership)
     line += "".join(f". {school} takes its place: invite it if it should stay in the group" for school in successors)
     _tell_organisers(line, membership, by=by)
+
+
+def school_stays(membership, *, by):
+    """The organisers and the school's leaders hear that `membership`, which still has its end, won't end after all. So
+    do the officers, who say which schools a cluster has."""
+    school, group = membership.school, membership.group
+    outbox.take_back(_is_leaving(membership), about=group)
+    to = [*members.organisers(group), *members.leaders_of(school)]
+    to += members.officers_of(group.authority) if group.is_cluster else []
+    outbox.tell(f"{school} is staying in the group after all", to=to, about=group, must_act=True, by=by)
+
+
+def _is_leaving(membership):
+    return f"{membership.school} is leaving: its last day is {dates.day(membership.last_day)}"

@@ -194,6 +194,7 @@ def school_invitation(request, invitation):
     group, school = invitation.group, invitation.school
     seats = [Post.at(school, job=seat).job_in_text for seat in group.seats]
 
+    verb, ongoing = ("stay in", "staying in") if invitation.is_to_stay() else ("join", "joining")
     limit = short_pounds(school.silence_limit_pence)
     silence = f"If you don’t answer, that counts as agreement, up to {limit} in 12 months. You can change this limit"
 
@@ -209,7 +210,7 @@ def school_invitation(request, invitation):
         request,
         None,
         accept,
-        title=f"Will {school} join {group}?",
+        title=f"Will {school} {verb} {group}?",
         lead=f"{invitation.invited_by} invites you from {dates.day(invitation.starts_on)}. {group.purpose}",
         about="clusters/_fee.html",
         group=group,
@@ -226,9 +227,9 @@ def school_invitation(request, invitation):
         instead=(
             "Decline",
             lambda _: actions.decline(invitation, by=request.user),
-            f"{school} won’t join {group}.",
+            f"{school} won’t {verb} {group}.",
         ),
-        done=f"{school} is joining {group}.",
+        done=f"{school} is {ongoing} {group}.",
         back="home",
     )
 

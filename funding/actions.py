@@ -104,6 +104,8 @@ def remove(budget, *, by):
 
 def why_not_removed(budget):
     """Why `budget` can't be removed; empty if it can."""
+    if budget.group.why_closed:
+        return budget.group.why_closed
     if budget.requests.exists():
         return f"A school has already written a request for this money. {LOWER_IT}"
     return "" if is_unused(budget.fund, budget.amount_pence) else f"{IS_USED} {LOWER_IT}"

@@ -56,9 +56,11 @@ def rules_changed(budget, before, rules, *, by):
 
 
 def who_hears_of_removal(budget):
-    """Whoever runs it, holds the money or is on its panel and, once a panel is planned, all the group's people."""
-    everyone = members.who_is_told(budget.group) if budget.rounds.exists() else []
-    return {*who_runs(budget), *_who_holds(budget), *people_of(budget.panel.still_there()), *everyone}
+    """The council's officers, and whoever runs it, holds the money or is on its panel. Once a panel is planned, all the
+    group's people."""
+    people = {*members.officers_of(budget.group.authority), *who_runs(budget), *_who_holds(budget)}
+    people.update(people_of(budget.panel.still_there()))
+    return people.union(members.who_is_told(budget.group)) if budget.rounds.exists() else people
 
 
 def removed(budget, *, by):

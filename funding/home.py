@@ -79,7 +79,7 @@ def _to_plan(user):
     """Money for which schools can't ask yet, panels whose meeting was cancelled, and those that left a request
     undecided."""
     groups = roles_of(user).places_with("group", WHO_MAY[Permission.FUNDING_RUN])
-    for budget in Budget.objects.not_ended().without_panel(groups) if groups else ():
+    for budget in Budget.objects.without_panel(groups) if groups else ():
         text, page = "Plan when the panel meets", "funding:plan_rounds"
         if budget.has_sent_back:
             text, page = "Plan a panel for a request that was sent back", "funding:new_round"

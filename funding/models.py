@@ -90,12 +90,12 @@ class BudgetQuerySet(ScopedQuerySet):
         return self.filter(holder=None)
 
     def without_panel(self, groups):
-        """Those of open `groups` for which no panel is planned, though they hold more than a reserve. Also those whose
-        panels have all closed while a request is back with its school: these have `has_sent_back`."""
+        """Those of open `groups` for which no panel is planned, though they haven't ended and hold more than a reserve.
+        Also those whose panels have all closed while a request is back with its school: they have `has_sent_back`."""
         sent_back = FundingRequest.objects.sent_back().filter(budget=OuterRef("pk"), cant_wait=False)
         rounds = Round.objects.filter(budget=OuterRef("pk"))
         rows = self.filter(group__in=groups, group__closed_at=None).annotate(has_sent_back=Exists(sent_back))
-        never_planned = Q(~Exists(rounds), amount_pence__gt=F("reserve_pence"))
+        never_planned = Q(~Exists(rounds), amount_pence__gt=F("reserve_pence"), last_day__gte=timezone.localdate())
         rows = rows.filter(never_planned | Q(~Exists(rounds.open()), has_sent_back=True))
         return rows.select_related("group").order_by("pk")
 

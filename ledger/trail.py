@@ -8,6 +8,7 @@ from ledger.models import Recharge, SharedInvoice
 from outbox.models import label_of
 
 HEADER = ["When", "Who", "What", "Number"]
+CHANGED_LATER = "added or reworded the decision after the minutes went out"
 
 
 def trail(invoice):
@@ -17,14 +18,16 @@ def trail(invoice):
     original = original.corrects or original
     invoices = list(SharedInvoice.objects.about_the_same(original))
     numbers = {label_of(each): each.number for each in invoices}
-    steps = []
+    steps, later = [], []
     if decision := original.decision:
         meeting = decision.meeting
         steps.append((meeting.starts_at, str(meeting.group), f"decided: {decision}", original.number))
-        numbers[label_of(decision)] = original.number  # it may have been added or reworded later
+        # Not their text: whoever may read only the accounts must not learn what was corrected out of the minutes.
+        changes = HistoryLine.objects.about(decision).select_related("actor").order_by("pk")
+        later = [(line.at, _who(line), CHANGED_LATER, original.number) for line in changes]
     lines = HistoryLine.objects.filter(about__in=numbers).select_related("actor").order_by("pk")
     steps += [(line.at, _who(line), line.text, numbers[line.about]) for line in lines]
-    for step in _carried_over(invoices):
+    for step in [*later, *_carried_over(invoices)]:
         insort(steps, step, key=lambda step: step[0])
     return steps
 

@@ -71,7 +71,7 @@ def change_last_day(grant, *, ends_on, by):
     grant.ends_on = ends_on
     constraints.save(grant)
     until = f"until {dates.day(grant.last_day)}" if ends_on else "with no end date"
-    history.record(f"let {_in_history(grant)} read {grant.subject}, {until}", by=by, group=group, about=grant)
+    history.record(f"let {_in_history(grant)} read {grant.subject}, {until}", by=by, group=group, about=group)
     emails.last_day_changed(grant, _readers(grant), until, by=by)
 
 

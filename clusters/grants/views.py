@@ -71,7 +71,10 @@ def change_grant(request, grant):
         lambda form: actions.change_last_day(grant, ends_on=form.ends_on, by=request.user),
         title=f"Change the last day for {grant.reader}",
         lead=f"They were given access to {grant.subject} {until}.",
-        happens=["They, and your group’s chair and organisers, see it in their daily summary"],
+        happens=[
+            "Your group’s chair and organisers see it in their daily summary",
+            "So does whoever has the access, if they’ve signed up",
+        ],
         refusal=f"This ended on {dates.day(grant.ends_on)}." if grant.is_over else grant.group.why_closed or own,
         back=reverse("clusters:grants", args=[grant.group.slug]),
         back_name="Who else can see this",

@@ -228,6 +228,11 @@ class SchoolInvitation(models.Model):
     def get_absolute_url(self):
         return reverse("clusters:school_invitation", kwargs={"pk": self.pk})
 
+    def is_to_stay(self):
+        """Whether the school is a member that would leave on its first day. One query."""
+        memberships = Membership.objects.filter(group=self.group_id, school=self.school_id)
+        return memberships.leaving_on(self.starts_on).exists()
+
     @property
     def last_day(self):
         """The last day on which it can be accepted."""

@@ -130,11 +130,11 @@ def take_back(request, *, person, by):
     seat = _seat_of(person, request, by=by)
     if seat.vote is None:
         return  # a second press
-    if not may_take_back(by, seat, records=may_record(by, request)):
+    if not may_take_back(by, seat, request, records=may_record(by, request)):
         raise ValidationError("You can’t take this back.")
     seat.vote.delete()
-    if seat.vote.interest:
-        text = f"took back that a member of the panel has an interest in a request of {request.school}"
+    if seat.vote.interest or person != by:
+        text = f"took back {'an interest in' if seat.vote.interest else 'a vote on'} a request from {request.school}"
         history.record(text, by=by, group=request.budget.group, about=request)
     emails.taken_back(seat.vote, request, by=by)
 

@@ -37,8 +37,8 @@ def taken_back(vote, request, *, by):
         runs = [each for each in who_runs(request.budget) if not why_no_part(each, request)]
         outbox.tell(f"{by} has no interest in this after all, and takes part again", to=runs, **said)
     else:
-        what = "that you have an interest" if vote.interest else "your vote"
-        outbox.tell(f"{by} took back {what}. You can vote until it’s decided", to=[vote.person], **said)
+        what = "the interest that was recorded for you" if vote.interest else "your vote"
+        outbox.tell(f"{by} took back {what}. You can take part until it’s decided", to=[vote.person], **said)
 
 
 def stood_aside(requests):

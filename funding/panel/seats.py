@@ -109,15 +109,19 @@ def may_record(user, request):
     return user.has_perm(Permission.FUNDING_RUN, request) and not why_no_part(user, request)
 
 
-def may_take_back(user, seat, *, records):
-    """Whether `user` may remove the vote or the interest of `seat`; `records` is what `may_record` says of them. Only
-    whoever declared their own interest takes it back, and nobody takes back one that was recorded about them."""
+def may_take_back(user, seat, request, *, records):
+    """Whether `user` may remove the vote or the interest of `seat`; `records` is what `may_record` says of them.
+
+    Nobody takes back an interest that was recorded about them, nor one that someone else declared for themselves.
+    Whoever could then decide alone, before anyone noticed, can't take back their own either."""
     vote, is_own = seat.vote, seat.member.person_id == user.pk
     if vote is None or seat.interest == OWN_SCHOOL:
         return False
     if not vote.interest:
         return is_own or records
-    return is_own if vote.recorded_by_id == vote.person_id else records and not is_own
+    if vote.recorded_by_id != vote.person_id:
+        return records and not is_own
+    return is_own and not (seat.member.awards_reserve or user.has_perm(Permission.FUNDING_RUN, request))
 
 
 def why_not_decided_by(user, request):

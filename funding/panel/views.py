@@ -49,6 +49,7 @@ def request(request, asks):
     runs, seats = user.has_perm(Permission.FUNDING_RUN, asks), seats_of(asks)
     is_on_panel = runs or any(seat.member.person_id == user.pk for seat in seats)
     sees_votes = is_on_panel and not why_no_part(user, asks)
+    records = runs and sees_votes
     counted = votes_that_count(asks, seats) if sees_votes else []
     prefetch_related_objects([asks], "lines")
     lines, is_in_group = asks.lines.all(), user.has_perm(Permission.FUNDING_VIEW, asks.budget)
@@ -64,8 +65,8 @@ def request(request, asks):
         "average": average_score(counted),
         "runs": runs,
         "is_on_panel": is_on_panel,
-        "records": runs and sees_votes,
-        "can_take_back": is_open and any(may_take_back(user, seat, records=runs and sees_votes) for seat in seats),
+        "records": records,
+        "can_take_back": is_open and any(may_take_back(user, seat, asks, records=records) for seat in seats),
         "votes": [(seat.member.school, seat.shape) for seat in seats],
         "tally": dict(count_votes(seats) if is_open else count_of_decision(asks)),
         "purse": asks.budget.purse().of_reserve if asks.is_urgent else asks.budget.purse(),
@@ -183,7 +184,7 @@ def declare(request, asks):
     seats = [seat for seat in seats_of(asks) if not seat.interest]
     if not request.user.has_perm(Permission.FUNDING_RUN, asks):
         seats = [seat for seat in seats if seat.member.person_id == request.user.pk]
-    happens = ["Any vote that they gave no longer counts", "They no longer see who voted how"]
+    happens = ["Any vote that they gave no longer counts", "If it’s your own, you may not be able to take it back"]
 
     def check(form):
         """Choosing from a list can go wrong, and their vote is lost."""
@@ -214,7 +215,7 @@ def declare(request, asks):
 def take_back(request, asks):
     """Remove a vote or an interest that was recorded by mistake."""
     records = may_record(request.user, asks)
-    seats = [seat for seat in seats_of(asks) if may_take_back(request.user, seat, records=records)]
+    seats = [seat for seat in seats_of(asks) if may_take_back(request.user, seat, asks, records=records)]
     nothing = "" if seats else "There’s no vote or interest that you can take back."
     return form_page(
         request,
@@ -223,9 +224,9 @@ def take_back(request, asks):
         title="Take back a vote or an interest",
         lead=f"Use this if it was recorded for “{asks}” by mistake.",
         happens=[
-            "That person can vote again",
+            "That person can take part again",
             "If it’s someone else’s, they see this in their daily summary",
-            "If it’s an interest, the group’s history says that you took one back",
+            "Unless it’s your own vote, the group’s history says that you took one back",
         ],
         refusal=DECIDED if asks.decided_at else nothing,
         shows=(checksum(*(f"{seat.member.pk} {seat.recorded}" for seat in seats)), "The votes have changed."),

@@ -36,7 +36,7 @@ def remove_review(request, *, by):
     """Delete what a school wrote on the wrong award. It's asked again when the review is due."""
     request = FundingRequest.objects.locked(request)
     if Review.objects.filter(request=request).delete()[0]:
-        history.record("took back what it said came of an award", by=by, school=request.school, about=request)
+        history.record("removed the review of an award", by=by, school=request.school, about=request)
 
 
 @transaction.atomic

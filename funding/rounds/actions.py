@@ -32,7 +32,7 @@ def plan(rounds, *, by):
 def change(round, *, by):
     """Save what was changed on `round`, and tell the group's people of new days. If schools can send requests again,
     or it meets on another day, the panel is asked again to read them. Raises ValidationError if the group is closed."""
-    if refusal := round.budget.group.why_closed:
+    if refusal := Budget.objects.locked(round.budget).group.why_closed:
         raise ValidationError(refusal)
     before = Round.objects.select_for_update(no_key=True).get(pk=round.pk)
     round.panel_on = round.meets_on
@@ -47,6 +47,7 @@ def change(round, *, by):
 @transaction.atomic
 def remove(round, *, by):
     """Remove `round`. Raises ValidationError if a school has sent a request for it."""
+    Budget.objects.locked(round.budget)
     if not Round.objects.select_for_update().filter(pk=round.pk).exists():
         return  # someone else has just removed it
     if round.requests.exists():

@@ -5,7 +5,7 @@ from django.core.exceptions import PermissionDenied
 from clusters import actions as groups
 from clusters import leaving, members
 from clusters.forms import LeaveForm, TakeOutForm
-from clusters.models import Membership, OwnMembership
+from clusters.models import Membership, OwnMembership, Succession
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common import dates
@@ -66,7 +66,7 @@ def keep_in(request, membership):
         lambda _: groups.keep_in(membership, by=request.user),
         title=f"Keep {member} in {group}?",
         lead="" if refusal else f"Its last day was to be {dates.day(membership.last_day)}.",
-        warnings=[] if refusal else _other_clusters(membership),
+        warnings=[] if refusal else [*_other_clusters(membership), *_left_behind(membership)],
         happens=asked if is_asked else stays,
         refusal=refusal,
         button="Invite it to stay" if is_asked else "Keep it",
@@ -74,6 +74,14 @@ def keep_in(request, membership):
         back=group.members_url,
         back_name=str(group),
     )
+
+
+def _left_behind(membership):
+    """A warning for each academy that follows the school and, because that was to leave, doesn't take its place."""
+    return [
+        f"{link.successor.name_beside(link.predecessor)} follows {link.predecessor}. It won’t join unless you add it."
+        for link in Succession.objects.left_behind_by([membership.school], membership.group)
+    ]
 
 
 def _other_clusters(membership):

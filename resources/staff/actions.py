@@ -16,7 +16,7 @@ from outbox import actions as outbox
 from outbox.models import label_of
 from resources.prices import Unit
 from resources.staff import emails
-from resources.staff.models import BUSY, DAY, SharedPerson, SharingSchool, WeeklyTime
+from resources.staff.models import BUSY, DAY, TWICE, SharedPerson, SharingSchool, WeeklyTime
 from resources.staff.timetable import month_to_charge
 from resources.uses.actions import CFR_CODES, issue
 
@@ -51,7 +51,12 @@ def correct(shared, *, job_title, person_name="", by):
     before = str(shared)
     shared.job_title, shared.person_name = job_title, person_name
     if str(shared) != before:
-        constraints.save(shared)
+        try:
+            constraints.save(shared)
+        except ValidationError as refusal:
+            if TWICE not in refusal.messages:
+                raise
+            raise ValidationError({"person_name": "Someone with this name is already shared"}) from refusal
         emails.corrected(shared, before, by=by)
         _record("corrected the name or job title of someone who is shared", shared, shared.employer, by=by)
 

@@ -127,6 +127,7 @@ def test_a_request_that_was_sent_back_from_the_last_panel_asks_for_another(cast,
     assert to_do() == []
 
     close(money.round)
+    Budget.objects.update(last_day=in_days(-1))
     assert to_do() == ["Plan a panel for a request that was sent back"]
 
     Round.objects.create(budget=money.budget, closes_on=in_days(30), panel_on=in_days(35))

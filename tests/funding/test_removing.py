@@ -4,6 +4,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
+from clusters.actions import close
 from funding import actions
 from funding.models import Budget, FundingRequest, PanelMember, Round
 from funding.panel import actions as panel
@@ -33,6 +34,21 @@ def test_an_officer_removes_it_and_those_who_knew_of_it_are_told(cast, money, si
             f"{cast.cluster}: {cast.officer} removed SEND money, so its £10,000.00 won’t be awarded"
         ]
     assert not Email.objects.filter(template="funding/panel/emails/panel").withdraw()
+
+
+def test_the_council_is_told_even_if_a_school_holds_the_money(cast, money, news_to):
+    Budget.objects.update(holder=cast.moss_bank)
+
+    actions.remove(money.budget, by=cast.organiser)
+
+    assert "removed SEND money" in news_to(cast.officer)[-1]
+
+
+def test_it_stays_while_its_group_is_closed(cast, money):
+    close(cast.cluster, reason="Merged", by=cast.officer)
+
+    with pytest.raises(ValidationError, match="closed"):
+        actions.remove(money.budget, by=cast.officer)
 
 
 def test_its_name_can_be_used_again_and_again(cast, money):

@@ -5,8 +5,10 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from clusters import actions
-from clusters.models import SchoolInvitation
+from clusters.models import School, SchoolInvitation
+from clusters.successions import actions as successions
 from tests import factories
+from tests.closing import follows
 from tests.pages import follow, press, queries, words
 from tests.present import in_days, now
 
@@ -31,9 +33,10 @@ def test_an_officer_keeps_a_school_that_they_removed_by_mistake(cast, sign_in, n
     assert cast.cluster.memberships.get(school=cast.moss_bank).ends_on is None
     assert "Keep it after all" not in words(kept)
     assert news_to(cast.member) == [f"{cast.cluster}: {cast.moss_bank} is staying in the group after all"]
+    assert news_to(cast.organiser) == news_to(cast.member)
 
 
-def test_an_organiser_cannot_keep_a_school_against_its_will(cast, sign_in):
+def test_an_organiser_cannot_keep_a_school_against_its_will(cast, sign_in, emails_to):
     membership, client = leaving(cast.partnership, cast.moss_bank, by=cast.member), sign_in(cast.lead)
     form = follow(client, client.get(cast.partnership.members_url), "Keep it after all")
 
@@ -41,7 +44,9 @@ def test_an_organiser_cannot_keep_a_school_against_its_will(cast, sign_in):
 
     assert cast.partnership.memberships.get(school=cast.moss_bank).ends_on == in_days(30)
     assert "has already been invited to stay" in words(client.get(reverse("keep_in", args=[membership.pk])))
-    actions.accept(SchoolInvitation.objects.get(), by=cast.member)
+    assert emails_to(cast.member)[-1].subject == f"Will {cast.moss_bank} stay in {cast.partnership}?"
+    head = sign_in(cast.member)
+    assert "is staying in" in words(press(head, head.get(SchoolInvitation.objects.get().get_absolute_url())))
     assert cast.partnership.memberships.get(school=cast.moss_bank).ends_on is None
 
 
@@ -65,3 +70,23 @@ def test_one_that_has_left_or_closes_cannot_be_kept(cast, now):
 
     with pytest.raises(ValidationError, match="has already left"):
         actions.keep_in(membership, by=cast.officer)
+
+
+def test_an_earlier_end_withdraws_the_invitation_to_stay(cast):
+    membership = leaving(cast.partnership, cast.moss_bank, by=cast.member)
+    actions.keep_in(membership, by=cast.lead)
+
+    actions.take_out(membership, ends_on=in_days(10), by=cast.lead)
+
+    assert not SchoolInvitation.objects.open().exists()
+
+
+def test_the_page_warns_that_an_academy_no_longer_takes_its_place(cast, sign_in):
+    membership = leaving(cast.cluster, cast.moss_bank, by=cast.officer)
+    School.objects.filter(pk=cast.moss_bank.pk).update(closes_on=in_days(59))
+    link = follows(factories.school("Moss Academy", opened_on=in_days(60)), School.objects.get(pk=cast.moss_bank.pk))
+    successions.confirm(link, people=[], by=cast.officer)
+
+    said = words(sign_in(cast.officer).get(reverse("keep_in", args=[membership.pk])))
+
+    assert f"Moss Academy follows {cast.moss_bank}. It won’t join unless you add it" in said

@@ -159,7 +159,7 @@ def add_walk_in(event, *, name, school, by):
         course=course, session=event.session, school=school, typed_name=name, asked_by=by, reserved_at=now, **came
     )
     emails.place_added_or_removed(place, event)
-    emails.walked_in(place, event, by=by)
+    emails.walk_ins_changed(school, event, by=by)
     _record("added someone who came without booking to", course, by=by)
     return place
 
@@ -198,6 +198,7 @@ def remove_walk_in(event, place, *, by):
     Course.objects.locked(event.course)
     if event.session.places.walked_in().filter(pk=place.pk).delete()[0]:
         emails.place_added_or_removed(place, event)
+        emails.walk_ins_changed(place.school, event, by=by)
         _record("removed someone who came without booking from", event.course, by=by)
         fill(event)
 

@@ -2,6 +2,7 @@
 
 from clusters import members
 from common import calendars
+from common.wording import count
 from outbox import actions as outbox
 from training.costs.actions import ATTENDED, BOOKED
 from training.events.calendars import entry_of
@@ -64,12 +65,16 @@ def place_added_or_removed(place, event):
             attendance_changed(event)
 
 
-def walked_in(place, event, *, by):
-    """The budget holders of the school of `place`, in their summary: it may have to pay for it. Summaries are kept
-    longer than the name, so that is left out."""
-    if place.school:
-        line = f"{by} recorded that someone from {place.school} came without booking. If that’s wrong, please tell them"
-        outbox.tell(line, to=members.budget_holders([place.school]), about=event.course, by=by)
+def walk_ins_changed(school, event, *, by):
+    """The budget holders of `school`, which may have to pay for them, in one line of their summary. That is kept longer
+    than the names, so it leaves them out."""
+    if school is None:
+        return
+    ending = f"from {school} came without booking. If that’s wrong, please tell the event’s organiser"
+    outbox.take_back_ending(ending, about=event.course)
+    if number := event.session.places.walked_in().filter(school=school).count():
+        line = f"{count(number, 'person', 'people')} {ending}"
+        outbox.tell(line, to=members.budget_holders([school]), about=event.course, by=by)
 
 
 def attendance_changed(event):

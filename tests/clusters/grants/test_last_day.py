@@ -1,13 +1,18 @@
 """The last day of someone's access is changed."""
 
+from datetime import timedelta
+
 import pytest
 from django.core.exceptions import ValidationError
 
 from clusters.grants import actions
 from clusters.models import Grant
+from outbox.models import Email
 from tests import factories
 from tests.pages import day_in, submit, words
-from tests.present import in_days
+from tests.present import in_days, now
+
+__all__ = ["now"]
 
 NO_DAY = {"last_on_day": "", "last_on_month": "", "last_on_year": ""}
 
@@ -48,3 +53,12 @@ def test_access_that_was_stopped_stays_stopped(cast, grant):
 
     with pytest.raises(ValidationError, match="already ended"):
         actions.change_last_day(grant, ends_on=None, by=cast.organiser)
+
+
+def test_the_invitation_can_be_sent_again_at_once(cast, grant, now):
+    now.shift(timedelta(hours=1))
+    actions.change_last_day(grant, ends_on=None, by=cast.organiser)
+
+    actions.resend(grant, by=cast.organiser)
+
+    assert Email.objects.about(grant).count() == 2

@@ -29,8 +29,8 @@ def test_an_interest_of_the_wrong_person_is_taken_back_and_they_vote(cast, asks,
     for _ in range(2):
         assert "It has been taken back" in words(press(client, form))
 
-    assert "took back that you have an interest" in news_to(cast.third)[-1]
-    assert HistoryLine.objects.filter(text__contains="has an interest", actor=cast.organiser).count() == 1
+    assert "took back the interest that was recorded for you" in news_to(cast.third)[-1]
+    assert HistoryLine.objects.filter(text__contains="took back an interest", actor=cast.organiser).count() == 1
     actions.vote(asks, person=cast.third, is_for=True, by=cast.third)
 
 
@@ -43,6 +43,7 @@ def test_a_vote_for_someone_who_was_absent_no_longer_counts(cast, asks, sign_in,
 
     assert Vote.objects.get().person == cast.organiser
     assert "took back your vote" in news_to(cast.third)[-1]
+    assert HistoryLine.objects.filter(text__startswith="took back a vote").exists()
     assert queries(client, page("take_back", asks)) <= 12
 
 
@@ -56,10 +57,11 @@ def test_a_vote_that_was_given_since_the_page_opened_stays(cast, asks, sign_in):
     assert Vote.objects.exists()
 
 
-def test_whoever_declared_an_interest_in_the_wrong_request_takes_it_back(cast, asks, news_to):
+def test_whoever_declared_an_interest_in_the_wrong_request_takes_it_back(cast, asks, sign_in, news_to):
     actions.declare(asks, person=cast.third, interest=SISTER, by=cast.third)
+    client = sign_in(cast.third)
 
-    actions.take_back(asks, person=cast.third, by=cast.third)
+    press(client, follow(client, client.get(asks.get_absolute_url()), "Take it back"))
 
     assert not Vote.objects.exists()
     assert "has no interest in this after all" in news_to(cast.organiser)[-1]
@@ -80,6 +82,16 @@ def test_an_organiser_cannot_take_back_what_was_recorded_about_them(cast, asks):
 
     with pytest.raises(ValidationError, match="You can’t take this back"):
         actions.take_back(asks, person=cast.organiser, by=cast.organiser)
+
+
+@pytest.mark.parametrize("who", ["organiser", "third"])
+def test_whoever_could_decide_alone_cannot_take_back_their_own_interest(cast, money, asks, who):
+    person = getattr(cast, who)
+    money.budget.panel.filter(person=cast.third).update(awards_reserve=True)
+    actions.declare(asks, person=person, interest=SISTER, by=person)
+
+    with pytest.raises(ValidationError, match="You can’t take this back"):
+        actions.take_back(asks, person=person, by=person)
 
 
 @pytest.mark.parametrize("who", ["third", "member"])

@@ -97,14 +97,15 @@ def test_two_who_add_the_same_decision_at_once_ask_once(cast, sent):
     assert Email.objects.filter(subject__startswith="A decision was added", recipient=cast.member).count() == 1
 
 
-def test_an_auditor_reads_who_added_or_reworded_a_decision_later(cast, sent):
+def test_an_auditor_reads_who_added_or_reworded_a_decision_later(cast, sent, now):
     decision = decisions.add_late(sent, text=MINIBUS, by=cast.organiser)
     decisions.change(decision, text="We share two.", by=cast.organiser)
+    now.shift(timedelta(hours=1))
     paid = {"net_pence": 100, "vat_pence": 0, "split": "equal", "invoiced_on": timezone.localdate()}
     invoice = SharedInvoice(group=cast.cluster, title="Minibus", decision=decision, **paid)
     invoice = ledger.add(invoice, parts={cast.moss_bank: 1}, payers={cast.brook_lane: (100, 0)}, by=cast.organiser)
 
-    assert [(who, what) for _, who, what, _ in trail(invoice)[1:3]] == [
-        (str(cast.organiser), f"added the decision “{MINIBUS}” after the minutes went out"),
-        (str(cast.organiser), f"corrected “{MINIBUS}” to “We share two.”"),
-    ]
+    changes = [(who, what) for _, who, what, _ in trail(invoice)[1:3]]
+
+    assert changes == [(str(cast.organiser), "added or reworded the decision after the minutes went out")] * 2
+    assert MINIBUS not in str(trail(invoice)), "what was corrected stays with those who read the minutes"

@@ -160,3 +160,13 @@ def test_the_name_of_someone_without_an_account_is_corrected(cast, therapist, ad
 
     assert str(SharedPerson.objects.get()) == "Bronwen Hughes, Speech therapist"
     assert news_to(cast.sbm) == [], "its school hasn't been asked yet"
+
+
+def test_a_name_cannot_be_corrected_to_that_of_someone_else_who_is_shared(cast, therapist):
+    SharedPerson.objects.update(person=None, person_name="Ann Price")
+    other = SharedPerson.objects.get()
+    other.pk, other.person_name = None, "Ann Pryce"
+    other.save()
+
+    with pytest.raises(ValidationError, match="Someone with this name is already shared"):
+        actions.correct(other, job_title="Speech therapist", person_name="Ann Price", by=cast.lender)

@@ -242,10 +242,13 @@ def test_someone_who_waited_and_came_is_recorded_afterwards(cast, plan, now, sig
 def test_a_school_hears_that_a_walk_in_was_counted_for_it(cast, event, on_the_day, news_to):
     on_the_day()
 
-    actions.add_walk_in(event, name="Ann Other", school=cast.moss_bank, by=cast.organiser)
+    places = [actions.add_walk_in(event, name=name, school=cast.moss_bank, by=cast.organiser) for name in ("Al", "Bo")]
 
-    assert f"someone from {cast.moss_bank} came without booking" in news_to(cast.sbm)[-1]
-    assert "Ann Other" not in str(news_to(cast.sbm))
+    (line,) = [line for line in news_to(cast.sbm) if "without booking" in line]
+    assert f"2 people from {cast.moss_bank} came without booking" in line
+    for place in places:
+        actions.remove_walk_in(event, place, by=cast.organiser)
+    assert "without booking" not in str(news_to(cast.sbm))
 
 
 @pytest.mark.parametrize(("who", "is_told"), [("sbm", False), ("lender", True)])
