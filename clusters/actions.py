@@ -282,7 +282,7 @@ def put_in(group, schools, *, starts_on, by):
 @transaction.atomic
 def take_out(membership, *, ends_on, by):
     """Take a member out of its group: `ends_on` is the first day on which it is no longer in. A day to come can be
-    brought forward; to stay longer, it must join again. A membership that never began is deleted, and so is that
+    brought forward; to stay longer, see `keep_in`. A membership that never began is deleted, and so is that
     of an academy which was to take its place."""
     group = _locked(membership.group)
     try:
@@ -291,7 +291,8 @@ def take_out(membership, *, ends_on, by):
         raise ValidationError(f"{membership.school} has already been removed from the group.") from None
     if membership.ends_on and (membership.is_over or membership.ends_on <= ends_on):
         leaves = f"{membership.school} is already leaving the group on {dates.day(membership.ends_on)}"
-        raise ValidationError(f"{leaves}. To stay longer, it must be kept in the group first.")
+        advice = "" if membership.why_not_kept else " To stay longer, it must be kept in the group first."
+        raise ValidationError(f"{leaves}.{advice}")
     if ends_on < membership.starts_on:
         raise ValidationError("The end date must be the same as or after the start date.")
     for each in leaving.taking_its_place(membership):
@@ -304,6 +305,7 @@ def take_out(membership, *, ends_on, by):
         membership.delete()
     else:
         constraints.save(membership)
+    emails.take_back_school_stays(membership)
     text = f"took {membership.school} out of {group} from {dates.day(ends_on)}"
     history.record(text, by=by, group=group, school=membership.school, about=group)
     if membership.is_over:

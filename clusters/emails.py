@@ -73,8 +73,10 @@ def school_without_head_invited(invitation, *, by):
 
 def school_accepted(invitation, *, by):
     """Whoever invited the school hears that it joins, and so does its head teacher if someone else accepted."""
-    line = f"{invitation.school} {'has agreed to stay' if invitation.is_to_stay() else 'is joining'}"
-    outbox.tell(line, to=_who_invited(invitation), about=invitation.group, by=by)
+    line, to = f"{invitation.school} is joining", set(_who_invited(invitation))
+    if invitation.is_to_stay():  # `school_stays` tells the organisers
+        line, to = f"{invitation.school} has agreed to stay", to - set(members.organisers(invitation.group))
+    outbox.tell(line, to=to, about=invitation.group, by=by)
     _tell_heads(f"{by} accepted this invitation for your school", invitation, by=by)
 
 
@@ -227,7 +229,16 @@ def school_stays(membership, *, by):
     outbox.take_back(_is_leaving(membership), about=group)
     to = [*members.organisers(group), *members.leaders_of(school)]
     to += members.officers_of(group.authority) if group.is_cluster else []
-    outbox.tell(f"{school} is staying in the group after all", to=to, about=group, must_act=True, by=by)
+    outbox.tell(_is_staying(membership), to=to, about=group, must_act=True, by=by)
+
+
+def take_back_school_stays(membership):
+    """It has an end again."""
+    outbox.take_back(_is_staying(membership), about=membership.group)
+
+
+def _is_staying(membership):
+    return f"{membership.school} is staying in the group after all"
 
 
 def _is_leaving(membership):

@@ -194,7 +194,11 @@ def school_invitation(request, invitation):
     group, school = invitation.group, invitation.school
     seats = [Post.at(school, job=seat).job_in_text for seat in group.seats]
 
-    verb, ongoing = ("stay in", "staying in") if invitation.is_to_stay() else ("join", "joining")
+    day = dates.day(invitation.starts_on)
+    verb, ongoing, invites, last_day = "join", "joining", f"from {day}", invitation.last_day
+    if invitation.is_to_stay():
+        verb, ongoing, last_day = "stay in", "staying in", invitation.last_day_to_stay
+        invites = f"to stay. Unless you accept, you leave on {day}"
     limit = short_pounds(school.silence_limit_pence)
     silence = f"If you don’t answer, that counts as agreement, up to {limit} in 12 months. You can change this limit"
 
@@ -211,7 +215,7 @@ def school_invitation(request, invitation):
         None,
         accept,
         title=f"Will {school} {verb} {group}?",
-        lead=f"{invitation.invited_by} invites you from {dates.day(invitation.starts_on)}. {group.purpose}",
+        lead=f"{invitation.invited_by} invites you {invites}. {group.purpose}",
         about="clusters/_fee.html",
         group=group,
         happens=[
@@ -220,7 +224,7 @@ def school_invitation(request, invitation):
             "You may be asked to share costs, and get an email about each one first",
             *([silence] if school.silence_limit_pence and actions.leads(school, request.user) else []),
             f"{school} can leave on any day",
-            f"You can answer until {dates.day(invitation.last_day)}",
+            f"You can answer until {dates.day(last_day)}",
         ],
         refusal=_why_not_answered(invitation, request.user),
         button="Accept",

@@ -234,6 +234,11 @@ class SchoolInvitation(models.Model):
         return memberships.leaving_on(self.starts_on).exists()
 
     @property
+    def last_day_to_stay(self):
+        """Until when one that `is_to_stay` must be accepted. Afterwards the school has left, and would join again."""
+        return min(self.last_day, self.starts_on - timedelta(days=1))
+
+    @property
     def last_day(self):
         """The last day on which it can be accepted."""
         return self.expires_on - timedelta(days=1)

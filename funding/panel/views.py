@@ -35,6 +35,7 @@ SENT = FundingRequest.objects.sent().for_guard()
 
 DECIDED = "This has already been decided."
 NO_PANEL_LEFT = "No other panel is planned. The school can’t send it again until you plan one"
+OWN_INTEREST_STAYS = "Whoever runs the panel or awards from the reserve can’t take back their own interest"
 IF_MISTAKEN = "If that was a mistake, ask the school to disagree within 10 school days."
 
 
@@ -184,7 +185,7 @@ def declare(request, asks):
     seats = [seat for seat in seats_of(asks) if not seat.interest]
     if not request.user.has_perm(Permission.FUNDING_RUN, asks):
         seats = [seat for seat in seats if seat.member.person_id == request.user.pk]
-    happens = ["Any vote that they gave no longer counts", "If it’s your own, you may not be able to take it back"]
+    happens = ["Any vote that they gave no longer counts", OWN_INTEREST_STAYS]
 
     def check(form):
         """Choosing from a list can go wrong, and their vote is lost."""
@@ -216,7 +217,7 @@ def take_back(request, asks):
     """Remove a vote or an interest that was recorded by mistake."""
     records = may_record(request.user, asks)
     seats = [seat for seat in seats_of(asks) if may_take_back(request.user, seat, asks, records=records)]
-    nothing = "" if seats else "There’s no vote or interest that you can take back."
+    nothing = "" if seats else f"There’s no vote or interest that you can take back. {OWN_INTEREST_STAYS}."
     return form_page(
         request,
         TakeBackForm(request.POST or None, seats=seats),

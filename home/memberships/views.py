@@ -66,7 +66,7 @@ def keep_in(request, membership):
         lambda _: groups.keep_in(membership, by=request.user),
         title=f"Keep {member} in {group}?",
         lead="" if refusal else f"Its last day was to be {dates.day(membership.last_day)}.",
-        warnings=[] if refusal else [*_other_clusters(membership), *_left_behind(membership)],
+        warnings=[] if refusal else [*_other_clusters(membership), *_academies_left_out(membership)],
         happens=asked if is_asked else stays,
         refusal=refusal,
         button="Invite it to stay" if is_asked else "Keep it",
@@ -76,7 +76,7 @@ def keep_in(request, membership):
     )
 
 
-def _left_behind(membership):
+def _academies_left_out(membership):
     """A warning for each academy that follows the school and, because that was to leave, doesn't take its place."""
     return [
         f"{link.successor.name_beside(link.predecessor)} follows {link.predecessor}. It won’t join unless you add it."

@@ -7,6 +7,7 @@ from django.urls import reverse
 from clusters import actions
 from clusters.models import School, SchoolInvitation
 from clusters.successions import actions as successions
+from outbox.rendering import text_of
 from tests import factories
 from tests.closing import follows
 from tests.pages import follow, press, queries, words
@@ -90,3 +91,26 @@ def test_the_page_warns_that_an_academy_no_longer_takes_its_place(cast, sign_in)
     said = words(sign_in(cast.officer).get(reverse("keep_in", args=[membership.pk])))
 
     assert f"Moss Academy follows {cast.moss_bank}. It won’t join unless you add it" in said
+
+
+def test_an_invitation_to_stay_asks_for_an_answer_before_the_school_leaves(cast, sign_in, emails_to, news_to):
+    membership = cast.partnership.memberships.get(school=cast.moss_bank)
+    actions.take_out(membership, ends_on=in_days(3), by=cast.lead)
+    actions.keep_in(membership, by=cast.lead)
+    head = sign_in(cast.member)
+
+    form = head.get(SchoolInvitation.objects.get().get_absolute_url())
+
+    assert "Please answer by Wednesday 25 November" in text_of(emails_to(cast.member)[-1].body)
+    assert "You can answer until Wednesday 25 November" in words(form)
+    press(head, form)
+    assert news_to(cast.lead) == [f"{cast.partnership}: {cast.moss_bank} is staying in the group after all"]
+
+
+def test_nobody_reads_that_it_stays_once_it_leaves_on_another_day(cast, news_to):
+    membership = leaving(cast.cluster, cast.moss_bank, by=cast.officer)
+    actions.keep_in(membership, by=cast.officer)
+
+    actions.leave(membership, ends_on=in_days(60), by=cast.officer)
+
+    assert "is staying" not in str(news_to(cast.organiser))

@@ -70,11 +70,11 @@ def walk_ins_changed(school, event, *, by):
     than the names, so it leaves them out."""
     if school is None:
         return
-    ending = f"from {school} came without booking. If that’s wrong, please tell the event’s organiser"
+    ending = f"from {school} who came without booking. If that’s wrong, please tell the event’s organiser"
     outbox.take_back_ending(ending, about=event.course)
-    if number := event.session.places.walked_in().filter(school=school).count():
-        line = f"{count(number, 'person', 'people')} {ending}"
-        outbox.tell(line, to=members.budget_holders([school]), about=event.course, by=by)
+    number = event.session.places.walked_in().filter(school=school).count()
+    line = f"The list now has {count(number, 'person', 'people') if number else 'nobody'} {ending}"
+    outbox.tell(line, to=members.budget_holders([school]), about=event.course, by=by)
 
 
 def attendance_changed(event):

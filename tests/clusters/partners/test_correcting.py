@@ -6,6 +6,7 @@ from django.urls import reverse
 
 from clusters.models import School
 from clusters.partners import actions
+from clusters.people.actions import withdraw
 from tests import factories
 from tests.pages import follow, press, submit, words
 
@@ -48,3 +49,11 @@ def test_it_stays_as_it_is_once_others_know_it(cast, mistyped, sign_in, since):
     partner.kind = School.Kind.TRUST
     with pytest.raises(ValidationError, match="Others already know"):
         actions.correct(partner, cast.cluster, seen=partner.version, by=cast.organiser)
+
+
+def test_it_can_be_corrected_once_the_invitation_is_withdrawn(cast, mistyped):
+    post = actions.invite_leader(mistyped.school, cast.cluster, "A principal", "pat@eest.example", by=cast.organiser)
+
+    withdraw(post, by=cast.organiser)
+
+    assert not actions.why_not_corrected(mistyped.school, cast.cluster)

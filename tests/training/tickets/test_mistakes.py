@@ -245,10 +245,11 @@ def test_a_school_hears_that_a_walk_in_was_counted_for_it(cast, event, on_the_da
     places = [actions.add_walk_in(event, name=name, school=cast.moss_bank, by=cast.organiser) for name in ("Al", "Bo")]
 
     (line,) = [line for line in news_to(cast.sbm) if "without booking" in line]
-    assert f"2 people from {cast.moss_bank} came without booking" in line
+    assert f"2 people from {cast.moss_bank} who came without booking" in line
     for place in places:
         actions.remove_walk_in(event, place, by=cast.organiser)
-    assert "without booking" not in str(news_to(cast.sbm))
+    (line,) = [line for line in news_to(cast.sbm) if "without booking" in line]
+    assert "now has nobody from" in line
 
 
 @pytest.mark.parametrize(("who", "is_told"), [("sbm", False), ("lender", True)])
