@@ -298,7 +298,7 @@ def take_out(membership, *, ends_on, by):
     for each in leaving.taking_its_place(membership):
         history.record(f"took {each.school} out of {group} before it joined", by=by, group=group, school=each.school)
         each.delete()
-    if any(each.is_to_stay() for each in group.school_invitations.unanswered().filter(school=membership.school)):
+    if any(each.is_to_stay for each in group.school_invitations.unanswered().filter(school=membership.school)):
         stop_inviting(group, membership.school)  # accepting it would now leave a gap
     membership.ends_on, membership.ended_with_school = ends_on, False  # so no successor takes its place
     if membership.is_to_come and ends_on == membership.starts_on:

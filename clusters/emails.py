@@ -58,7 +58,6 @@ def school_invited(invitation, to, *, by):
         about=invitation,
         reply_to=by.email,
         invitation=invitation,
-        is_to_stay=invitation.is_to_stay(),
         inviter=by,
         role=members.job_title_of(by),
     )
@@ -67,14 +66,14 @@ def school_invited(invitation, to, *, by):
 def school_without_head_invited(invitation, *, by):
     """The officers answer for it. They read it in their summary, because many schools may be invited at once."""
     line = f"{by} invited this school, whose head teacher hasn’t signed up yet. "
-    line += f"Please accept or decline by {dates.day(invitation.last_day)}"
+    line += f"Please accept or decline by {dates.day(invitation.answer_by)}"
     outbox.tell(line, to=members.officers_of(invitation.school.authority), about=invitation, must_act=True, by=by)
 
 
 def school_accepted(invitation, *, by):
     """Whoever invited the school hears that it joins, and so does its head teacher if someone else accepted."""
     line, to = f"{invitation.school} is joining", set(_who_invited(invitation))
-    if invitation.is_to_stay():  # `school_stays` tells the organisers
+    if invitation.is_to_stay:  # `school_stays` tells the organisers
         line, to = f"{invitation.school} has agreed to stay", to - set(members.organisers(invitation.group))
     outbox.tell(line, to=to, about=invitation.group, by=by)
     _tell_heads(f"{by} accepted this invitation for your school", invitation, by=by)
@@ -82,7 +81,7 @@ def school_accepted(invitation, *, by):
 
 def school_declined(invitation, *, by):
     """Whoever invited the school hears that it won't join, and so does its head teacher if someone else said that."""
-    line = f"{invitation.school} won’t {'stay' if invitation.is_to_stay() else 'join'}"
+    line = f"{invitation.school} won’t {'stay' if invitation.is_to_stay else 'join'}"
     outbox.tell(line, to=_who_invited(invitation), about=invitation.group, by=by)
     _tell_heads(f"{by} declined this invitation for your school", invitation, by=by)
 

@@ -36,12 +36,12 @@ def _posts(user):
 
 def _invitations(user):
     """Groups that the person's schools are invited to join."""
-    invitations = (
-        SchoolInvitation.objects.waiting_for(user).select_related("group", "school").order_by("expires_on", "pk")
-    )
-    for invitation in invitations.only("expires_on", "group__name", *school_names("school"))[:AT_MOST]:
-        text, detail = f"Join {invitation.group}?", f"{invitation.school.short_name} is invited"
-        yield ToDo(text, detail, "Reply", invitation.get_absolute_url(), invitation.last_day, invitation.group)
+    invitations = SchoolInvitation.objects.waiting_for(user).with_is_to_stay().select_related("group", "school")
+    invitations = invitations.only("starts_on", "expires_on", "group__name", *school_names("school"))
+    for invitation in invitations.order_by("expires_on", "pk")[:AT_MOST]:
+        text = f"{'Stay in' if invitation.is_to_stay else 'Join'} {invitation.group}?"
+        detail = f"{invitation.school.short_name} is invited"
+        yield ToDo(text, detail, "Reply", invitation.get_absolute_url(), invitation.answer_by, invitation.group)
 
 
 def _interests(user):

@@ -195,10 +195,9 @@ def school_invitation(request, invitation):
     seats = [Post.at(school, job=seat).job_in_text for seat in group.seats]
 
     day = dates.day(invitation.starts_on)
-    verb, ongoing, invites, last_day = "join", "joining", f"from {day}", invitation.last_day
-    if invitation.is_to_stay():
-        verb, ongoing, last_day = "stay in", "staying in", invitation.last_day_to_stay
-        invites = f"to stay. Unless you accept, you leave on {day}"
+    verb, ongoing, invites = "join", "joining", f"from {day}"
+    if invitation.is_to_stay:
+        verb, ongoing, invites = "stay in", "staying in", f"to stay. Unless you accept, you leave on {day}"
     limit = short_pounds(school.silence_limit_pence)
     silence = f"If you don’t answer, that counts as agreement, up to {limit} in 12 months. You can change this limit"
 
@@ -224,7 +223,7 @@ def school_invitation(request, invitation):
             "You may be asked to share costs, and get an email about each one first",
             *([silence] if school.silence_limit_pence and actions.leads(school, request.user) else []),
             f"{school} can leave on any day",
-            f"You can answer until {dates.day(last_day)}",
+            f"You can answer until {dates.day(invitation.answer_by)}",
         ],
         refusal=_why_not_answered(invitation, request.user),
         button="Accept",

@@ -6,7 +6,6 @@ from functools import partial
 
 import pytest
 from django.core.exceptions import ValidationError
-from django.db import connection, transaction
 from django.http import QueryDict
 from django.urls import reverse
 
@@ -33,7 +32,7 @@ from tests import factories
 from tests.funding.conftest import give_money
 from tests.matrix.partnerships import stage
 from tests.pages import press, text
-from tests.together import at_once, overlapping
+from tests.together import overlapping
 from training.qualifications import actions as qualifications
 
 
@@ -163,13 +162,13 @@ def test_a_panel_stays_when_it_is_just_asked_to_decide_again(cast):
 def test_a_new_request_does_not_wait_for_the_budget_while_it_holds_the_round(cast):
     money = give_money(cast)
 
-    def send():
-        connection.cursor().execute("SET lock_timeout = '2s'")
-        return money.request()
+    _, sent = overlapping(
+        lambda: Budget.objects.locked(money.budget),
+        money.request,
+        meanwhile=lambda: money.budget.rounds.select_for_update(nowait=True).get(),
+    )
 
-    with transaction.atomic():
-        Budget.objects.locked(money.budget)
-        assert at_once(send)[0].round == money.round
+    assert sent.round == money.round
 
 
 @pytest.mark.django_db(transaction=True)

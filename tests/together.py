@@ -31,9 +31,9 @@ def at_once(*jobs):
     return outcomes
 
 
-def overlapping(first, second):
+def overlapping(first, second, *, meanwhile=None):
     """Begin `second` when `first` has done its work and hasn't committed it. Unlike `at_once`, this leaves nothing
-    to chance. Returns what `at_once` does."""
+    to chance. The transaction of `first` calls `meanwhile` once `second` waits for it. Returns what `at_once` does."""
     has_worked, has_ended = threading.Event(), threading.Event()
 
     def commit_late():
@@ -44,6 +44,8 @@ def overlapping(first, second):
                 has_worked.set()
             while not (has_ended.wait(0.01) or _someone_waits_for_us()):
                 pass
+            if meanwhile:
+                meanwhile()
         return result
 
     def begin_late():

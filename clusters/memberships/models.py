@@ -5,9 +5,10 @@ from datetime import date, timedelta
 from django.conf import settings
 from django.contrib.postgres.constraints import ExclusionConstraint
 from django.db import models
-from django.db.models import F, Q
+from django.db.models import Exists, F, OuterRef, Q
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.functional import cached_property
 
 from clusters.periods import EQUAL, OVERLAPS, PERIOD, TIME_TO_ACCEPT, Dated, DatedQuerySet, ends_after_it_starts
 from clusters.permissions.roles import roles_of
@@ -184,6 +185,10 @@ class SchoolInvitationQuerySet(ScopedQuerySet):
         """Those of its schools."""
         return self.filter(school__authority=authority)
 
+    def with_is_to_stay(self):
+        memberships = Membership.objects.filter(group=OuterRef("group"), school=OuterRef("school"))
+        return self.annotate(is_to_stay=Exists(memberships.leaving_on(OuterRef("starts_on"))))
+
     def not_accepted(self, group):
         """Those of `group` that were not accepted, the latest first."""
         return self.filter(group=group, accepted_at=None).for_listing()
@@ -228,15 +233,17 @@ class SchoolInvitation(models.Model):
     def get_absolute_url(self):
         return reverse("clusters:school_invitation", kwargs={"pk": self.pk})
 
+    @cached_property
     def is_to_stay(self):
-        """Whether the school is a member that would leave on its first day. One query."""
+        """Whether the school is a member that would leave on its first day. One query, unless `with_is_to_stay` has
+        asked."""
         memberships = Membership.objects.filter(group=self.group_id, school=self.school_id)
         return memberships.leaving_on(self.starts_on).exists()
 
     @property
-    def last_day_to_stay(self):
-        """Until when one that `is_to_stay` must be accepted. Afterwards the school has left, and would join again."""
-        return min(self.last_day, self.starts_on - timedelta(days=1))
+    def answer_by(self):
+        """The day to give people. One that `is_to_stay` must be accepted before the school has left."""
+        return min(self.last_day, self.starts_on - timedelta(days=1)) if self.is_to_stay else self.last_day
 
     @property
     def last_day(self):

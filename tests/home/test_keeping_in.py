@@ -5,6 +5,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from clusters import actions
+from clusters.home import waiting_for
 from clusters.models import School, SchoolInvitation
 from clusters.successions import actions as successions
 from outbox.rendering import text_of
@@ -103,6 +104,8 @@ def test_an_invitation_to_stay_asks_for_an_answer_before_the_school_leaves(cast,
 
     assert "Please answer by Wednesday 25 November" in text_of(emails_to(cast.member)[-1].body)
     assert "You can answer until Wednesday 25 November" in words(form)
+    (to_do,) = [each for each in waiting_for(cast.member) if each.text == f"Stay in {cast.partnership}?"]
+    assert to_do.due == in_days(2)
     press(head, form)
     assert news_to(cast.lead) == [f"{cast.partnership}: {cast.moss_bank} is staying in the group after all"]
 

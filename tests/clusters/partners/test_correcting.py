@@ -35,11 +35,13 @@ def test_it_cannot_take_the_name_of_another(cast, mistyped, sign_in, name, said)
     assert said in words(submit(sign_in(cast.organiser), "clusters:correct_partner", mistyped.pk, name=name))
 
 
-@pytest.mark.parametrize("since", ["someone was invited to it", "it joined another group"])
+@pytest.mark.parametrize("since", ["someone was invited to it", "its leader has gone", "it joined another group"])
 def test_it_stays_as_it_is_once_others_know_it(cast, mistyped, sign_in, since):
     partner = mistyped.school
     if since == "someone was invited to it":
         actions.invite_leader(partner, cast.cluster, "A friend", "friend@eest.example", by=cast.organiser)
+    elif since == "its leader has gone":
+        factories.post(factories.person(is_active=False), partner)
     else:
         factories.membership(cast.partnership, partner)
 
