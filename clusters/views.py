@@ -199,7 +199,7 @@ def school_invitation(request, invitation):
     if invitation.is_to_stay:
         verb, ongoing, invites = "stay in", "staying in", f"to stay. Unless you accept, you leave on {day}"
     limit = short_pounds(school.silence_limit_pence)
-    silence = f"If you don’t answer, that counts as agreement, up to {limit} in 12 months. You can change this limit"
+    silence = f"Not answering about a cost counts as agreement, up to {limit} in 12 months. You can change this limit"
 
     def accept(_):
         actions.accept(invitation, by=request.user)
