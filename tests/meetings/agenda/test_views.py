@@ -16,6 +16,7 @@ from meetings.agenda import actions
 from meetings.agenda import actions as agenda
 from meetings.answers.links import answer_link
 from meetings.models import AgendaItem, View
+from meetings.reminders.actions import remind_schools
 from tests import factories
 from tests.documents.files import docx, upload
 from tests.documents.files import pdf as pdf_with
@@ -125,7 +126,7 @@ def test_a_school_takes_back_only_its_own_view_of_one_item(cast, meeting):
 
 def test_what_is_only_suggested_is_in_no_email_calendar_or_pack(cast, client, sign_in, meeting, emails_to):
     actions.add(AgendaItem(meeting=meeting, text="Buses"), by=cast.member)
-    meetings_actions.remind_schools(meeting, by=cast.organiser)
+    remind_schools(meeting, by=cast.organiser)
 
     member = sign_in(cast.member)
     pack = PdfReader(io.BytesIO(b"".join(member.get(page("pack", meeting)).streaming_content)))
