@@ -7,6 +7,7 @@ from devtools.demo.lookup import heads, holder, on, put_in_post, school, school_
 from resources.models import Absence, SharedPerson, WeeklyTime
 from resources.staff import absences, actions
 from resources.staff.models import DAY
+from resources.staff.timetable import visits
 from resources.uses.models import first_of_month
 
 EMPLOYER = 990003
@@ -22,7 +23,7 @@ TIMES = [
 
 
 def build(group):
-    """Share her from this month on. She is away on the next school day but one."""
+    """Share her from this month on. She is away for her first visit after the next school day."""
     employer, head, starts_on = school(EMPLOYER), holder(EMPLOYER), first_of_month()
     with on(starts_on - 10 * DAY):
         person = put_in_post(employer, "therapist@demo.example", "Layla Hassan", Job.OTHER, by=head)
@@ -46,5 +47,6 @@ def build(group):
         leaders = {at.pk: leader for at, leader in heads({urn for *_, urns in TIMES for urn in urns})}
         for sharing in shared.schools.all():
             actions.agree(sharing, asked_at=sharing.asked_at.isoformat(), by=leaders[sharing.school_id])
-    away = school_day(2)
+    coming = visits(SharedPerson.objects.for_guard().get(pk=shared.pk), school_day(2), shared.last_day)
+    away = next(visit.day for visit in coming if not visit.missed)  # she has none on Fridays
     absences.be_away(Absence(shared=shared, school=employer, starts_on=away, ends_on=away + DAY), by=head)
