@@ -216,7 +216,7 @@ def school_left(membership, *, successors=(), by):
     elif membership.is_over:
         line = f"{membership.school} has left: its last day was {dates.day(membership.last_day)}"
     else:
-        line = _is_leaving(membership)
+        line = _line_about_leaving(membership)
     line += "".join(f". {school} takes its place: invite it if it should stay in the group" for school in successors)
     _tell_organisers(line, membership, by=by)
 
@@ -225,20 +225,20 @@ def school_stays(membership, *, by):
     """The organisers and the school's leaders hear that `membership`, which still has its end, won't end after all. So
     do the officers, who say which schools a cluster has."""
     school, group = membership.school, membership.group
-    outbox.take_back(_is_leaving(membership), about=group)
+    outbox.take_back(_line_about_leaving(membership), about=group)
     to = [*members.organisers(group), *members.leaders_of(school)]
     to += members.officers_of(group.authority) if group.is_cluster else []
-    outbox.tell(_is_staying(membership), to=to, about=group, must_act=True, by=by)
+    outbox.tell(_line_about_staying(membership), to=to, about=group, must_act=True, by=by)
 
 
 def take_back_school_stays(membership):
     """It has an end again."""
-    outbox.take_back(_is_staying(membership), about=membership.group)
+    outbox.take_back(_line_about_staying(membership), about=membership.group)
 
 
-def _is_staying(membership):
+def _line_about_staying(membership):
     return f"{membership.school} is staying in the group after all"
 
 
-def _is_leaving(membership):
+def _line_about_leaving(membership):
     return f"{membership.school} is leaving: its last day is {dates.day(membership.last_day)}"

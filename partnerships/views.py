@@ -2,7 +2,6 @@
 
 from django.core.exceptions import ValidationError
 from django.shortcuts import get_object_or_404, redirect, render
-from django.urls import reverse
 
 from clusters import actions as groups
 from clusters import leaving
@@ -201,7 +200,7 @@ def add_schools(request, partnership):
         refusal=partnership.why_closed,
         check=check,
         done=lambda plan: plan.done,
-        back=reverse("partnerships:membership", args=[partnership.slug]),
+        back=partnership.members_url,
         back_name="Members of the partnership",
     )
 
@@ -236,7 +235,7 @@ def end_membership(request, membership):
         stops=True,
         refusal=refusal,
         done=lambda _: f"{school} is no longer in {partnership} from {dates.day(membership.ends_on)}.",
-        back=reverse("partnerships:membership", args=[partnership.slug]),
+        back=partnership.members_url,
         back_name="Members of the partnership",
     )
 

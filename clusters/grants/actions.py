@@ -70,9 +70,9 @@ def change_last_day(grant, *, ends_on, by):
         return  # a second press
     grant.ends_on = ends_on
     constraints.save(grant)
-    until = f"until {dates.day(grant.last_day)}" if ends_on else "with no end date"
-    history.record(f"let {_in_history(grant)} read {grant.subject}, {until}", by=by, group=group, about=group)
-    emails.last_day_changed(grant, _readers(grant), until, by=by)
+    text = f"let {_in_history(grant)} read {grant.subject}, {grant.how_long}"
+    history.record(text, by=by, group=group, about=group)  # `resend` takes a line about `grant` for an invitation
+    emails.last_day_changed(grant, _readers(grant), by=by)
 
 
 @transaction.atomic

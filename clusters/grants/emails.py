@@ -15,13 +15,10 @@ def given_by_colleague(grant, *, by):
     _tell_colleagues(grant, "", by=by)
 
 
-def last_day_changed(grant, people, until, *, by):
+def last_day_changed(grant, people, *, by):
     """The same people, and the `people` who have it."""
-    _tell_colleagues(grant, f" {until}", by=by)
-    people = [person for person in people if person.has_joined]
-    who = f"Your group {grant.to_group}" if grant.to_group else "You"
-    line = f"{who} can now read {grant.subject} {until}: {by} changed it"
-    outbox.tell(line, to=people, about=grant.group, must_act=not grant.to_group, by=by)
+    _tell_colleagues(grant, f" {grant.how_long}", by=by)
+    _tell_readers(grant, people, f"can now read {grant.subject} {grant.how_long}: {by} changed it", by=by)
 
 
 def _tell_colleagues(grant, until, *, by):
@@ -56,7 +53,10 @@ def invitation(grant, *, token, by):
 
 def ended(grant, people, *, by):
     """They hear that they can't any more. Some of a group's people still can in their own right."""
+    _tell_readers(grant, people, f"can no longer read {grant.subject}: {by} ended it", by=by)
+
+
+def _tell_readers(grant, people, news, *, by):
     people = [person for person in people if person.has_joined]
     who = f"Your group {grant.to_group}" if grant.to_group else "You"
-    line = f"{who} can no longer read {grant.subject}: {by} ended it"
-    outbox.tell(line, to=people, about=grant.group, must_act=not grant.to_group, by=by)
+    outbox.tell(f"{who} {news}", to=people, about=grant.group, must_act=not grant.to_group, by=by)

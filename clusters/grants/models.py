@@ -11,6 +11,7 @@ from accounts.models import ERASED, FREED
 from clusters.periods import EQUAL, OVERLAPS, PERIOD, Dated, DatedQuerySet, ends_after_it_starts
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
+from common import dates
 
 
 class GrantQuerySet(DatedQuerySet, ScopedQuerySet):
@@ -105,6 +106,11 @@ class Grant(Dated, models.Model):
         """Why it allows nothing for now; empty while its groups are open."""
         closed = [group for group in (self.group, self.to_group) if group and group.is_closed]
         return f"They can’t read it while {closed[0]} is closed." if closed else ""
+
+    @property
+    def how_long(self):
+        """ "until Tuesday 19 January 2027", or "with no end date"."""
+        return f"until {dates.day(self.last_day)}" if self.ends_on else "with no end date"
 
     @property
     def page(self):

@@ -64,13 +64,12 @@ def invite_reader_again(request, grant):
 def change_grant(request, grant):
     """Let it run longer, or end it sooner."""
     own = actions.NOT_YOUR_OWN if grant.to_person == request.user else ""
-    until = f"until {dates.day(grant.last_day)}" if grant.ends_on else "with no end date"
     return form_page(
         request,
         LastDayForm(request.POST or None, initial={"last_on": grant.ends_on and grant.last_day}),
         lambda form: actions.change_last_day(grant, ends_on=form.ends_on, by=request.user),
         title=f"Change the last day for {grant.reader}",
-        lead=f"They were given access to {grant.subject} {until}.",
+        lead=f"They were given access to {grant.subject} {grant.how_long}.",
         happens=[
             "Your group’s chair and organisers see it in their daily summary",
             "So does whoever has the access, if they’ve signed up",

@@ -185,7 +185,8 @@ class SchoolInvitationQuerySet(ScopedQuerySet):
         """Those of its schools."""
         return self.filter(school__authority=authority)
 
-    def with_is_to_stay(self):
+    def with_staying(self):
+        """Each says whether it `is_to_stay`."""
         memberships = Membership.objects.filter(group=OuterRef("group"), school=OuterRef("school"))
         return self.annotate(is_to_stay=Exists(memberships.leaving_on(OuterRef("starts_on"))))
 
@@ -235,7 +236,7 @@ class SchoolInvitation(models.Model):
 
     @cached_property
     def is_to_stay(self):
-        """Whether the school is a member that would leave on its first day. One query, unless `with_is_to_stay` has
+        """Whether the school is a member that would leave on its first day. One query, unless `with_staying` has
         asked."""
         memberships = Membership.objects.filter(group=self.group_id, school=self.school_id)
         return memberships.leaving_on(self.starts_on).exists()

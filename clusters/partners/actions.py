@@ -81,8 +81,8 @@ def correct(partner, group, *, seen, by):
 
 
 def why_not_corrected(partner, group):
-    """Why those who look after `group` can't change the name or kind of `partner`; empty if they can. Others may know
-    it by that name, also whoever was invited there, and its kind decides about VAT."""
+    """Why those who look after `group` can't change the name or kind of `partner`; empty if they can. Other groups and
+    people who were invited there know it by that name, and VAT depends on its kind."""
     is_known = partner.register_number or partner.local_name or members.is_known_outside(partner, group)
     if is_known or partner.posts.exclude(accepted_at=None).exists() or partner.posts.offered().exists():
         return f"Others already know {partner}. Its leader or a governance officer can give it a name used locally."

@@ -115,7 +115,7 @@ def declare(request, *, person, interest, by):
     seat = _seat_of(person, request, by=by)
     refuse_identifiers(interest)
     if seat.vote and seat.vote.interest:
-        return  # who recorded it first decides who can take it back
+        return  # keep `recorded_by`: `may_take_back` goes by it
     said = {"is_for": None, "score": None, "interest": interest}
     _keep_vote(request, person, said, by=by)
     if seat.member.awards_reserve and not seat.interest:

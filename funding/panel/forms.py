@@ -105,7 +105,7 @@ class TakeBackForm(forms.Form):
         people = [seat.member.person_id for seat in seats]
         self.fields["person"].queryset = User.objects.filter(pk__in=people)
         self.fields["person"].choices = [
-            (seat.member.person_id, Choice(str(seat.member.person), seat.recorded)) for seat in seats
+            (seat.member.person_id, Choice(str(seat.member.person), seat.vote_in_words)) for seat in seats
         ]
         if len(seats) == 1:
             self.initial["person"] = people[0]

@@ -36,7 +36,7 @@ class Seat:
         return f"{self.member.school.short_name}{score}"
 
     @property
-    def recorded(self):
+    def vote_in_words(self):
         """What its `vote` says: "Voted for it"."""
         if self.interest:
             return f"Has an interest: {self.interest}"

@@ -230,7 +230,7 @@ def take_back(request, asks):
             "Unless it’s your own vote, the group’s history says that you took one back",
         ],
         refusal=DECIDED if asks.decided_at else nothing,
-        shows=(checksum(*(f"{seat.member.pk} {seat.recorded}" for seat in seats)), "The votes have changed."),
+        shows=(checksum(*(f"{seat.member.pk} {seat.vote_in_words}" for seat in seats)), "The votes have changed."),
         button="Take it back",
         stops=True,
         done="It has been taken back.",

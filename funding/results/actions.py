@@ -33,7 +33,7 @@ def review(review, *, seen=None, by):
 
 @transaction.atomic
 def remove_review(request, *, by):
-    """Delete what a school wrote on the wrong award. It's asked again when the review is due."""
+    """Delete what a school wrote on the wrong award. The review is then on its to-do list once it is due."""
     request = FundingRequest.objects.locked(request)
     if Review.objects.filter(request=request).delete()[0]:
         history.record("removed the review of an award", by=by, school=request.school, about=request)
