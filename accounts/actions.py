@@ -106,7 +106,7 @@ def correct_address(user, email):
     user = _locked(user.pk)
     Email.objects.filter(address=user.email, recipient=None).withdraw()
     if User.objects.normalize_email(email) != user.email:
-        give_up_address(user, user.email)
+        give_up_address(user, user.email, new=User.objects.normalize_email(email))
     user.email, user.email_changed_at = User.objects.normalize_email(email), timezone.now()
     user.save(update_fields=["email", "email_changed_at"])
     user.emailaddress_set.all().delete()
@@ -128,14 +128,16 @@ def free_address(email):
 
 
 @transaction.atomic
-def give_up_address(user, address, *, session_key=None):
-    """Disconnect the organisations' accounts that have `address`, which `user` no longer has: one such as head@ may
-    pass to their successor. If the organisation only renamed it, their next sign-in there connects it again.
+def give_up_address(user, address, *, new, session_key=None):
+    """Disconnect the organisations' accounts of `user`, unless they have the `new` address instead of `address`.
+    The person may have left, and one such as head@ may pass to their successor. If the organisation only renamed it,
+    their next sign-in there connects it again.
 
     Their sessions end, except the one with `session_key`. If such an account was their only second factor, their
     password stops working, or whoever stole it could set up another. Returns whether it does: that ends every session.
     """
-    accounts = [each for each in user.socialaccount_set.all() if address.lower() in organisations.addresses_at(each)]
+    moved = organisations.accounts_that_moved(user, earlier=address.lower(), to=new.lower())
+    accounts = [each for each in user.socialaccount_set.all() if each not in moved]
     if not accounts:
         return False
     was_protected = user.has_usable_password() and organisations.has_second_factor(user)

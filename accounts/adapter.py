@@ -30,7 +30,6 @@ from outbox import actions as outbox
 
 logger = logging.getLogger(__name__)
 
-NOT_THEIR_ADDRESS = "The account isn’t connected. You sign in here as {address}, which isn’t an address of {name}."
 ERROR_CODES = re.compile(r"\b(?:invalid_(?:client|grant|request|scope)|unauthorized_client|AADSTS\d{1,8})\b")
 """Those of OAuth, and Microsoft's own."""
 
@@ -49,6 +48,16 @@ def _second_steps_in(methods, user):
     if key in found and "totp" not in user.second_steps():
         words = {key: words[key], code: "Use a recovery code"}
     return [found[name] | {"description": said} for name, said in words.items() if name in found]
+
+
+def _why_not_connected(user, sociallogin):
+    """Why `user` can't connect the account of `sociallogin`; empty if they can."""
+    name = organisations.name_of_provider(sociallogin.account)
+    if not organisations.may_vouch_for(user.email, sociallogin):
+        return f"You sign in here as {user.email}, which isn’t an address of {name}."
+    if not organisations.is_own_account(sociallogin):
+        return f"Choose your work account with {name}, not a personal one or another organisation’s."
+    return ""
 
 
 class AccountAdapter(DefaultAccountAdapter):
@@ -150,6 +159,8 @@ class AccountAdapter(DefaultAccountAdapter):
 
     def send_mail(self, template_prefix, email, context):
         """Send one of allauth's emails, such as "account/email/login_code"."""
+        if account := context.get("account"):
+            context = context | {"known_as": ", ".join(organisations.addresses_at(account))}
         has_code = "code" in context
         useful_for = timedelta(seconds=settings.ACCOUNT_LOGIN_BY_CODE_TIMEOUT) if has_code else timedelta(days=1)
         outbox.send(template_prefix, to=email, is_secret=has_code, expires_at=timezone.now() + useful_for, **context)
@@ -218,9 +229,8 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
         its directory in."""
         if sociallogin.state.get("process") != AuthProcess.CONNECT or request.user.is_anonymous:
             return
-        if not organisations.may_vouch_for(request.user.email, sociallogin):
-            name = organisations.name_of_provider(sociallogin.account)
-            messages.warning(request, NOT_THEIR_ADDRESS.format(name=name, address=request.user.email))
+        if refusal := _why_not_connected(request.user, sociallogin):
+            messages.warning(request, f"The account isn’t connected. {refusal}")
             raise ImmediateHttpResponse(redirect("socialaccount_connections"))
         if get_adapter().is_reauthentication_required(app="allauth.socialaccount"):
             confirm = reverse("account_reauthenticate", query={"next": reverse("socialaccount_connections")})

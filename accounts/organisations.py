@@ -29,6 +29,12 @@ def address_of(sociallogin):
     return claims.get("email", "") if is_vouched_for and not is_private else ""
 
 
+def is_own_account(sociallogin):
+    """Whether the account has an address of the organisation's own. Its provider may sign in anyone, as Google does."""
+    address = address_of(sociallogin)
+    return bool(address) and may_vouch_for(address, sociallogin)
+
+
 def may_vouch_for(address, sociallogin):
     """Whether `address` is in one of the organisation's `domains`; any is, if the settings name none. Otherwise whoever
     runs the directory of one school could sign in as anyone at the council."""
@@ -51,6 +57,15 @@ def is_first_account_of(user, sociallogin):
         and not has_connected(user.email)
         and not SocialAccount.objects.filter(provider=account.provider, uid=account.uid).exists()
     )
+
+
+def accounts_that_moved(user, *, earlier, to):
+    """The connected accounts of `user` that have the address `to` already, and no longer the `earlier` one."""
+    return [
+        account
+        for account in accounts_of(user)
+        if {earlier, to} & {*addresses_at(account)} == {to} and may_vouch_for(to, SocialLogin(account=account))
+    ]
 
 
 def accounts_of(user):

@@ -37,9 +37,12 @@ def connect_first_account(sender, *, request, user, sociallogin=None, **kwargs):
 
 @receiver(social_account_added)
 def trust_second_factor_of_new_account(sender, *, request, sociallogin, **kwargs):
-    """Whoever has just used their organisation's second factor to connect an account needn't sign in with it again."""
+    """Whoever has just used their organisation's second factor to connect an account needn't sign in with it again.
+
+    A session that someone else opened with the password alone ends here."""
     if organisations.has_confirmed_two_steps(sociallogin):
         request.session[TWO_STEP_CONFIRMED] = True
+        actions.sign_out_everywhere(sociallogin.user, but=request.session.session_key)
 
 
 @receiver(user_logged_out)
@@ -87,10 +90,10 @@ def count_passwords_anew(sender, *, request, user, **kwargs):
 
 
 @receiver(email_changed)
-def note_new_address(request, user, from_email_address, **kwargs):
+def note_new_address(request, user, from_email_address, to_email_address, **kwargs):
     """Links and calendar entries were signed for the earlier address, so meetings ahead invite the person again."""
-    earlier = from_email_address and from_email_address.email
-    if earlier and actions.give_up_address(user, earlier, session_key=request.session.session_key):
+    earlier, new = from_email_address and from_email_address.email, to_email_address.email
+    if earlier and actions.give_up_address(user, earlier, new=new, session_key=request.session.session_key):
         messages.warning(request, SIGN_IN_AGAIN)
     user.email_changed_at = timezone.now()
     user.save(update_fields=["email_changed_at"])

@@ -46,7 +46,7 @@ OPEN_WITHOUT = {"account_logout", "account_reauthenticate", "accounts:stay", "ac
 OPEN_WITHOUT |= {"account_request_reauthentication_code", "account_confirm_reauthentication_code", "council_colours"}
 """Pages that open without it, beside allauth's own, whose names begin with "mfa_"."""
 ADD_A_FACTOR = {"mfa_activate_totp", "mfa_add_webauthn", "openid_connect_login", "openid_connect_callback"}
-ADD_A_FACTOR |= {"account_email"}
+ADD_A_FACTOR |= {"account_email", "account_email_verification_sent"}
 """Pages by which someone gets another second factor. A new address brings that of the organisation it belongs to."""
 
 

@@ -21,6 +21,7 @@ from accounts.models import User
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from outbox.models import Email
+from outbox.rendering import text_of
 from tests import factories
 from tests.accounts.test_signing_in import code_in_the_email
 from tests.clusters.permissions.test_two_step import code
@@ -581,3 +582,64 @@ def test_an_account_at_an_organisation_that_was_removed_is_not_offered(client, h
 
     assert list(page.context["form"].errors) == ["account"]
     assert "a@t" not in text(page)
+
+
+@pytest.mark.parametrize(
+    "claims",
+    [{"email": "thief@private.example", **VOUCHED_FOR}, {"email": "thief@mossbank.example"}],
+    ids=["another domain", "nobody vouches"],
+)
+def test_an_account_that_is_not_the_organisations_own_is_not_connected(client, head, provider, claims):
+    provider(domains=["mossbank.example"], amr=["mfa"], **claims)
+
+    assert "Choose your work account with Northmoor Council" in text(connect(client, head))
+    assert not SocialAccount.objects.exists()
+
+
+def test_the_owner_reads_which_account_was_connected(client, head, provider):
+    provider(email="pupil@mossbank.example", **VOUCHED_FOR)
+
+    connect(client, head)
+
+    assert "Northmoor Council account: pupil@mossbank.example" in text_of(Email.objects.get(address=head.email).body)
+
+
+@pytest.mark.usefixtures("emails_go_out_at_once")
+@pytest.mark.parametrize("change", [change_own_address, let_support_change_it])
+@pytest.mark.parametrize("known_as", ["a.tate@mossbank.example", "ann@council.example"])
+def test_a_schools_directory_does_not_follow_someone_to_the_council(client, head, provider, change, known_as):
+    provider(domains=["mossbank.example"], email=head.email, **VOUCHED_FOR)
+    press(client)
+    provider(domains=["mossbank.example"], email=known_as, **VOUCHED_FOR)  # whoever runs it can say anything
+    press(Client())
+
+    change(client, head, "ann@council.example")
+    press(at_school := Client())
+
+    assert User.objects.get(pk=head.pk).email == "ann@council.example"
+    assert at_school.get("/account/settings/").status_code == 302
+
+
+def test_the_first_use_of_an_organisations_second_factor_ends_other_sessions(client, head, provider):
+    thief = Client()
+    thief.post("/account/login/", {"login": head.email, "password": factories.PASSWORD})
+    assert thief.get("/account/settings/").status_code == 200
+    provider(email=head.email, amr=["mfa"], **VOUCHED_FOR)
+
+    press(client)
+
+    assert [each.get("/account/settings/").status_code for each in (client, thief)] == [200, 302]
+
+
+@pytest.mark.usefixtures("emails_go_out_at_once")
+def test_a_new_address_is_not_confirmed_once_the_organisation_uses_a_second_factor(head, provider):
+    provider(email=head.email, **VOUCHED_FOR)
+    press(Client())
+    thief = Client()
+    thief.post("/account/login/", {"login": head.email, "password": factories.PASSWORD})
+    thief.post("/account/email/", {"email": "thief@private.example", "action_add": ""})
+    provider(email=head.email, amr=["mfa"], **VOUCHED_FOR)
+    press(Client())
+
+    assert thief.post("/account/confirm-email/", {"code": code_in_the_email()}).status_code == 403
+    assert User.objects.get(pk=head.pk).email == head.email
