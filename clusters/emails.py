@@ -67,6 +67,8 @@ def school_without_head_invited(invitation, *, by):
     """The officers answer for it. They read it in their summary, because many schools may be invited at once."""
     line = f"{by} invited this school, whose head teacher hasn’t signed up yet. "
     line += f"Please accept or decline by {dates.day(invitation.answer_by)}"
+    if invitation.is_to_stay:
+        line += ". It’s invited to stay, and leaves the group unless you accept"
     outbox.tell(line, to=members.officers_of(invitation.school.authority), about=invitation, must_act=True, by=by)
 
 

@@ -38,7 +38,7 @@ def _invitations(user):
     """Groups that the person's schools are invited to join."""
     invitations = SchoolInvitation.objects.waiting_for(user).with_staying().select_related("group", "school")
     invitations = invitations.only("starts_on", "expires_on", "group__name", *school_names("school"))
-    for invitation in invitations.order_by("expires_on", "pk")[:AT_MOST]:
+    for invitation in invitations.order_by("-is_to_stay", "expires_on", "pk")[:AT_MOST]:
         text = f"{'Stay in' if invitation.is_to_stay else 'Join'} {invitation.group}?"
         detail = f"{invitation.school.short_name} is invited"
         yield ToDo(text, detail, "Reply", invitation.get_absolute_url(), invitation.answer_by, invitation.group)

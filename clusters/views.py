@@ -173,8 +173,10 @@ def _check(group, form, by):
 @requires(Permission.GROUP_INVITE_SCHOOLS, on=Group)
 def invited_schools(request, group):
     """The schools that were invited and are not members, with what came of it. Open invitations can be withdrawn."""
-    invitations = SchoolInvitation.objects.not_accepted(group)
-    states = [each.problem or f"No answer yet. It can accept until {dates.day(each.last_day)}." for each in invitations]
+    invitations = SchoolInvitation.objects.not_accepted(group).with_staying()
+    states = [
+        each.problem or f"No answer yet. It can accept until {dates.day(each.answer_by)}." for each in invitations
+    ]
     return form_page(
         request,
         WithdrawForm(request.POST or None, invitations=invitations.open()),
@@ -213,8 +215,8 @@ def school_invitation(request, invitation):
         request,
         None,
         accept,
-        title=f"Will {school} {verb} {group}?",
-        lead=f"{invitation.invited_by} invites you {invites}. {group.purpose}",
+        title=f"Invitation from {group}" if invitation.problem else f"Will {school} {verb} {group}?",
+        lead="" if invitation.problem else f"{invitation.invited_by} invites you {invites}. {group.purpose}",
         about="clusters/_fee.html",
         group=group,
         happens=[

@@ -8,6 +8,7 @@ from clusters import actions
 from clusters.home import waiting_for
 from clusters.models import School, SchoolInvitation
 from clusters.successions import actions as successions
+from common.todo import AT_MOST
 from outbox.rendering import text_of
 from tests import factories
 from tests.closing import follows
@@ -117,3 +118,46 @@ def test_nobody_reads_that_it_stays_once_it_leaves_on_another_day(cast, news_to)
     actions.leave(membership, ends_on=in_days(60), by=cast.officer)
 
     assert "is staying" not in str(news_to(cast.organiser))
+
+
+def invited_to_stay(cast, school, *, days=3):
+    membership = cast.partnership.memberships.get(school=school)
+    actions.take_out(membership, ends_on=in_days(days), by=cast.lead)
+    actions.keep_in(membership, by=cast.lead)
+    return SchoolInvitation.objects.get(school=school)
+
+
+def test_the_organiser_reads_the_same_last_day_as_the_school(cast, sign_in):
+    invited_to_stay(cast, cast.moss_bank)
+
+    page = sign_in(cast.lead).get(reverse("clusters:invited_schools", args=[cast.partnership.slug]))
+
+    assert "It can accept until Wednesday 25 November" in words(page)
+
+
+def test_an_officer_who_answers_for_the_school_reads_that_it_would_leave(cast, news_to):
+    school = factories.school("Hill Top", authority=cast.ashworth)
+    factories.membership(cast.partnership, school)
+
+    invited_to_stay(cast, school)
+
+    assert any("leaves the group unless you accept" in line for line in news_to(cast.officer))
+
+
+def test_many_invitations_to_join_do_not_hide_one_to_stay(cast):
+    schools = [factories.school(f"School {number}", authority=cast.ashworth) for number in range(AT_MOST)]
+    actions.put_in(cast.partnership, schools, starts_on=in_days(0), by=cast.lead)
+
+    invited_to_stay(cast, cast.moss_bank)
+
+    assert f"Stay in {cast.partnership}?" in [each.text for each in waiting_for(cast.officer)]
+
+
+def test_an_invitation_to_stay_that_was_accepted_does_not_ask_the_school_to_join(cast, sign_in):
+    invitation = invited_to_stay(cast, cast.moss_bank)
+    actions.accept(invitation, by=cast.member)
+
+    page = words(sign_in(cast.member).get(invitation.get_absolute_url()))
+
+    assert "accepted this invitation" in page
+    assert f"join {cast.partnership}?" not in page
