@@ -21,6 +21,10 @@ class GrantQuerySet(DatedQuerySet, ScopedQuerySet):
     def to_people(self):
         return self.filter(to_person__isnull=False)
 
+    def last_to_end(self):
+        """The one that ended last, or none."""
+        return self.filter(ends_on__lte=timezone.localdate()).select_related("group").order_by("-ends_on", "-pk")[:1]
+
     def for_listing(self):
         return self.select_related("group", "to_group", "to_person", "granted_by").order_by("what", "starts_on", "pk")
 

@@ -9,7 +9,7 @@ from clusters.grants import actions
 from clusters.models import Grant
 from outbox.models import Email
 from tests import factories
-from tests.pages import day_in, submit, words
+from tests.pages import day_in, queries, submit, words
 from tests.present import in_days, now
 
 __all__ = ["now"]
@@ -62,3 +62,15 @@ def test_the_invitation_can_be_sent_again_at_once(cast, grant, now):
     actions.resend(grant, by=cast.organiser)
 
     assert Email.objects.about(grant).count() == 2
+
+
+def test_a_reader_whose_access_has_run_out_reads_why_their_home_page_is_empty(cast, sign_in, now):
+    auditor, grant = factories.person(), Grant(group=cast.cluster, what=Grant.What.ACCOUNTS, ends_on=in_days(2))
+    actions.give(grant, email=auditor.email, by=cast.organiser)
+    has_ended = f"Your access to the accounts of {cast.cluster} has ended"
+    assert has_ended not in words(sign_in(auditor).get("/"))
+
+    now.move_to(in_days(2))
+
+    assert has_ended in words(sign_in(auditor).get("/"))
+    assert queries(sign_in(auditor), "/") <= 12
