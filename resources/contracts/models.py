@@ -206,6 +206,8 @@ class Contract(Dated, models.Model):
         if self.group.memberships.current().filter(school=self.payer_id).exists():
             terms["payer"] = self.payer
         ends_on, notice_on = a_year_after(self.ends_on), self.notice_on and a_year_after(self.notice_on)
+        if notice_on and notice_on.day != self.notice_on.day:
+            notice_on -= DAY  # notice that was due by 29 February is late on 1 March
         return Contract(starts_on=self.ends_on, ends_on=ends_on, renews_on=ends_on, notice_on=notice_on, **terms)
 
     @property

@@ -437,3 +437,12 @@ def test_nobody_starts_from_another_groups_contract(cast, contract, sign_in):
 
     assert sign_in(cast.member).get(url.partition("?")[0]).status_code == 200
     assert sign_in(cast.member).get(url).status_code == 404
+
+
+@pytest.mark.parametrize(
+    ("notice_on", "next_year"), [(date(2028, 2, 29), date(2029, 2, 28)), (date(2028, 3, 1), date(2029, 3, 1))]
+)
+def test_a_renewal_does_not_put_off_the_last_day_to_give_notice(contract, notice_on, next_year):
+    contract.ends_on, contract.notice_on = date(2028, 9, 1), notice_on
+
+    assert contract.renewal().notice_on == next_year
