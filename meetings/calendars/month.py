@@ -148,11 +148,12 @@ def _notes(holidays, closed):
     """{day: "term ends" or "term starts"} around Christmas, Easter and summer."""
     notes = {}
     for each in holidays:
-        if each.why in closures.HOLIDAYS.values():
+        if each.why in (*closures.HOLIDAYS.values(), closures.ESTIMATED):
             day = each.first - ONE_DAY
             while day in closed or day.weekday() >= calendar.SATURDAY:
                 day -= ONE_DAY
             notes[day] = "term ends"
+        if each.why in closures.HOLIDAYS.values():
             day = next_weekday(each.last)
             while day in closed:
                 day = next_weekday(day)

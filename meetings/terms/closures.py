@@ -27,6 +27,8 @@ HOLIDAYS = {
     12: "Christmas holidays",
 }
 """By the month in which they begin. The others are half terms."""
+ESTIMATED = "summer holidays (estimated)"
+"""While nobody has entered when the next school year begins."""
 SCHOOLS_NAMED = 4
 
 
@@ -170,10 +172,12 @@ def holidays_between(terms):
 
 
 def _summer_after(terms):
-    """Where the known `terms` end with a school year, six weeks of holidays follow."""
+    """Where the known `terms` end with a school year, holidays follow: to the end of August, or for six weeks where
+    schools break up early, as in Scotland."""
     last = terms[-1].last_day if terms else None
     if last and (6, 20) <= (last.month, last.day) <= (7, 31):
-        yield Closure(last + ONE_DAY, min(last + timedelta(weeks=6), date(last.year, 8, 31)), "summer holidays")
+        is_early = (last.month, last.day) < (7, 14)
+        yield Closure(last + ONE_DAY, last + timedelta(weeks=6) if is_early else date(last.year, 8, 31), ESTIMATED)
 
 
 def school_day_after(day, number, *, authority):

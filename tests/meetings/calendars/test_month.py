@@ -110,3 +110,11 @@ def test_term_ends_before_an_inset_day_of_all_ones_schools(cast, terms, now):
     now.move_to(datetime(2026, 12, 15, 9, tzinfo=UTC))
 
     assert month.ahead([], schools=[cast.moss_bank]).next_change([cast.moss_bank]) == "Term ends on Thursday"
+
+
+@pytest.mark.parametrize(("today", "change"), [(date(2027, 7, 15), "Term ends tomorrow"), (date(2027, 8, 10), "")])
+def test_no_first_day_of_term_is_made_up_while_next_years_dates_are_missing(cast, now, today, change):
+    cast.ashworth.terms.create(first_day="2027-06-07", last_day="2027-07-16")
+    now.move_to(today)
+
+    assert month.ahead([], schools=[cast.moss_bank]).next_change([cast.moss_bank]) == change

@@ -144,3 +144,14 @@ def test_summer_holidays_follow_the_last_term_that_is_known(cast):
     closed = closures.by_school([cast.moss_bank], date(2027, 7, 1), date(2027, 9, 30))[cast.moss_bank.pk]
 
     assert (min(closed), max(closed)) == (date(2027, 7, 21), date(2027, 8, 31))
+
+
+@pytest.mark.parametrize(
+    ("term_ends", "last_closed"), [(date(2027, 7, 16), date(2027, 8, 31)), (date(2027, 6, 25), date(2027, 8, 6))]
+)
+def test_the_summer_holidays_are_estimated_while_next_years_dates_are_missing(cast, term_ends, last_closed):
+    cast.ashworth.terms.create(first_day="2027-06-07", last_day=term_ends)
+
+    closed = closures.by_school([cast.moss_bank], term_ends, date(2027, 9, 30))[cast.moss_bank.pk]
+
+    assert max(day for day, why in closed.items() if why == "summer holidays (estimated)") == last_closed
