@@ -3,7 +3,7 @@
 from django.conf import settings
 from django.contrib.postgres.constraints import ExclusionConstraint
 from django.db import models
-from django.db.models import Q
+from django.db.models import F, Q
 from django.urls import reverse
 from django.utils import timezone
 
@@ -22,8 +22,8 @@ class GrantQuerySet(DatedQuerySet, ScopedQuerySet):
         return self.filter(to_person__isnull=False)
 
     def last_to_end(self):
-        """The one that ended last, or none."""
-        return self.filter(ends_on__lte=timezone.localdate()).select_related("group").order_by("-ends_on", "-pk")[:1]
+        """The one that ends or ended last, or none."""
+        return self.select_related("group").order_by(F("ends_on").desc(nulls_first=True), "-pk")[:1]
 
     def for_listing(self):
         return self.select_related("group", "to_group", "to_person", "granted_by").order_by("what", "starts_on", "pk")

@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 from django.core.exceptions import ValidationError
 
+from clusters.actions import close
 from clusters.grants import actions
 from clusters.models import Grant
 from outbox.models import Email
@@ -74,3 +75,16 @@ def test_a_reader_whose_access_has_run_out_reads_why_their_home_page_is_empty(ca
 
     assert has_ended in words(sign_in(auditor).get("/"))
     assert queries(sign_in(auditor), "/") <= 12
+
+
+def test_a_reader_of_a_closed_group_does_not_read_that_their_access_has_ended(cast, sign_in):
+    auditor = factories.person()
+    papers, _ = (
+        actions.give(Grant(group=cast.cluster, what=what), email=auditor.email, by=cast.organiser)
+        for what in ("papers", "accounts")
+    )
+    actions.end(papers, by=cast.organiser)
+
+    close(cast.cluster, reason="Merged", by=cast.officer)
+
+    assert f"You can’t read the accounts of {cast.cluster} while it’s closed" in words(sign_in(auditor).get("/"))
