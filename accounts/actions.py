@@ -2,6 +2,7 @@
 
 import hashlib
 import secrets
+from datetime import timedelta
 
 from allauth.account.models import EmailAddress
 from allauth.mfa.models import Authenticator
@@ -14,9 +15,13 @@ from django.utils import timezone
 
 from accounts import organisations
 from accounts.models import ERASED, FREED, Invitation, User
+from outbox import actions as outbox
 from outbox.models import Email, label_of
+from outbox.texts import actions as texts
 
 TOKEN_BYTES = 32
+RECENTLY = timedelta(days=28)
+"""How far back the owner of a recovered account reads what was done with it."""
 NO_LONGER_OPEN = "This invitation can no longer be used."
 ALREADY_JOINED = "This person has already joined."
 
@@ -136,7 +141,8 @@ def give_up_address(user, address, *, new, session_key=None):
     Their sessions end, except the one with `session_key`. If such an account was their only second factor, their
     password stops working, or whoever stole it could set up another. Returns whether it does: that ends every session.
     """
-    moved = organisations.accounts_that_moved(user, earlier=address.lower(), to=new.lower())
+    addresses = {"earlier": address.lower(), "to": new.lower()}
+    moved = [each for each in organisations.accounts_of(user) if organisations.has_moved(each, **addresses)]
     accounts = [each for each in user.socialaccount_set.all() if each not in moved]
     if not accounts:
         return False
@@ -183,6 +189,21 @@ def turn_off_two_step(user):
     disconnected, _ = user.socialaccount_set.all().delete()
     sign_out_everywhere(user)
     return bool(removed or disconnected)
+
+
+@transaction.atomic
+def recover(user):
+    """Give `user` back an account that someone else has used, and reopen it if it was closed meanwhile. Whatever that
+    person may have set up or copied stops working. The owner gets a list of what was done in their name."""
+    user = _locked(user.pk)
+    user.set_unusable_password()
+    user.is_active, user.recovered_at = True, timezone.now()
+    user.save(update_fields=["password", "is_active", "recovered_at"])
+    turn_off_two_step(user)
+    user.calendar_addresses.all().delete()
+    texts.stop(by=user)
+    done = user.history.filter(at__gt=user.recovered_at - RECENTLY).select_related("group", "school").order_by("-pk")
+    outbox.send("accounts/emails/recovered", to=[user], about=user, done=done, days=RECENTLY.days)
 
 
 def sign_out_everywhere(user, *, but=None):

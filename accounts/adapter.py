@@ -56,7 +56,7 @@ def _why_not_connected(user, sociallogin):
     if not organisations.may_vouch_for(user.email, sociallogin):
         return f"You sign in here as {user.email}, which isn’t an address of {name}."
     if not organisations.is_own_account(sociallogin):
-        return f"Choose your work account with {name}, not a personal one or another organisation’s."
+        return f"Choose your work account with {name}, not a personal one. If you did, tell support."
     return ""
 
 
@@ -230,6 +230,7 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
         if sociallogin.state.get("process") != AuthProcess.CONNECT or request.user.is_anonymous:
             return
         if refusal := _why_not_connected(request.user, sociallogin):
+            log_refusal(request.user.email, "for an account that the organisation doesn't vouch for in its domains")
             messages.warning(request, f"The account isn’t connected. {refusal}")
             raise ImmediateHttpResponse(redirect("socialaccount_connections"))
         if get_adapter().is_reauthentication_required(app="allauth.socialaccount"):

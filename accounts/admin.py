@@ -54,7 +54,7 @@ class UserAdmin(SupportAdmin):
     ]
     filter_horizontal = ["groups"]
     readonly_fields = ["joined_at", "last_login", "is_active", "gets_summary"]
-    actions = ["close_accounts", "reopen_accounts", "sign_out_everywhere", "turn_off_two_step"]
+    actions = ["close_accounts", "reopen_accounts", "sign_out_everywhere", "turn_off_two_step", "recover"]
 
     def get_queryset(self, request):
         """Only a superuser sees support staff: whoever changes their address can take over their rights."""
@@ -151,6 +151,15 @@ class UserAdmin(SupportAdmin):
                 get_adapter(request).send_notification_mail("mfa/email/two_step_reset", user)
             self.log_change(request, user, "Turned off two-step verification")
             self.message_user(request, f"Two-step verification is off for {user}.")
+
+    @admin.action(description="Give the account back to its owner (someone else has used it)", permissions=["change"])
+    def recover(self, request, chosen):
+        """Recover each chosen account, unless its person was erased."""
+        for user in chosen.who_joined_once().exclude(email__endswith=ERASED):
+            actions.recover(user)
+            self.log_change(request, user, "Gave the account back to its owner")
+            done = f"{user} can now only sign in with the address {user.email}."
+            self.message_user(request, f"{done} If that isn’t theirs, correct it and do this again.")
 
 
 @admin.register(Invitation)

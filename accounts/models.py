@@ -18,8 +18,9 @@ FREED = "@freed.invalid"
 
 class UserQuerySet(models.QuerySet):
     def to_invite_again(self, since):
-        """People who got a new address, or whose account was reopened, on the day `since` or later."""
-        return self.filter(Q(email_changed_at__date__gte=since) | Q(reopened_at__date__gte=since))
+        """People who got a new address, or whose account was reopened or recovered, on the day `since` or later."""
+        has_new_links = Q(email_changed_at__date__gte=since) | Q(recovered_at__date__gte=since)
+        return self.filter(has_new_links | Q(reopened_at__date__gte=since))
 
     def who_joined(self):
         """People who took up their invitation and still have an account: the ones who receive emails."""
@@ -66,6 +67,7 @@ class User(AbstractBaseUser, PermissionsMixin):
     joined_at = models.DateTimeField(null=True, blank=True, editable=False)
     email_changed_at = models.DateTimeField(null=True, blank=True, editable=False)
     reopened_at = models.DateTimeField(null=True, blank=True, editable=False)
+    recovered_at = models.DateTimeField(null=True, blank=True, editable=False)
     is_active = models.BooleanField(default=True)
     is_staff = models.BooleanField(default=False)
 
@@ -99,6 +101,12 @@ class User(AbstractBaseUser, PermissionsMixin):
     @property
     def has_joined(self):
         return self.joined_at is not None
+
+    @property
+    def link_salt(self):
+        """What links to the person are signed with. They stop working when it changes: with the person's address, and
+        when their account is recovered from someone else."""
+        return f"{self.email} {self.recovered_at.timestamp()}" if self.recovered_at else self.email
 
 
 class InvitationQuerySet(models.QuerySet):

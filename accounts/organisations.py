@@ -59,13 +59,11 @@ def is_first_account_of(user, sociallogin):
     )
 
 
-def accounts_that_moved(user, *, earlier, to):
-    """The connected accounts of `user` that have the address `to` already, and no longer the `earlier` one."""
-    return [
-        account
-        for account in accounts_of(user)
-        if {earlier, to} & {*addresses_at(account)} == {to} and may_vouch_for(to, SocialLogin(account=account))
-    ]
+def has_moved(account, *, earlier, to):
+    """Whether the organisation vouches that `account` has the address `to` already, and it no longer has the `earlier`
+    one."""
+    login = SocialLogin(account=account)
+    return is_own_account(login) and address_of(login).lower() == to and earlier not in addresses_at(account)
 
 
 def accounts_of(user):

@@ -16,8 +16,8 @@ from accounts.adapter import log_refusal
 TWO_STEP_SET_UP = "two_step_set_up"
 TWO_STEP_CONFIRMED = "two_step_confirmed"
 SIGN_IN_AGAIN = (
-    "Your two-step verification came with the old address, so your password no longer works. Please sign in again, "
-    "with your organisation’s account for the new address or with a code by email."
+    "Your two-step verification came with an organisation’s account that has been disconnected, so your password no "
+    "longer works. Please sign in again, with a code by email."
 )
 
 

@@ -6,7 +6,7 @@ from datetime import date
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import F, Max, Q
+from django.db.models import Max, Q
 from django.utils import timezone
 
 from clusters import history, members
@@ -225,7 +225,7 @@ def invite_newcomers(meeting):
     sent = Email.objects.about(*meeting.invited_by).filter(template__in=emails.WITH_CALENDAR_ENTRY)
     changes = sent.filter(template="meetings/emails/changed")
     changed_on = changes.aggregate(day=Max("created_at__date"))["day"] or date.min
-    sent = sent.filter(address=F("recipient__email")).order_by().values_list("recipient")
+    sent = sent.with_working_links().order_by().values_list("recipient")
     told_on = dict(sent.annotate(day=Max("created_at__date")))
     invited = invited_to(meeting)
     since = seated_since(meeting.group, invited)

@@ -6,7 +6,7 @@ from datetime import timedelta
 from django.conf import settings
 from django.contrib.auth import get_user_model
 from django.db import models
-from django.db.models import Exists, Min, OuterRef, Q, Subquery
+from django.db.models import Exists, F, Min, OuterRef, Q, Subquery
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 
@@ -35,6 +35,11 @@ class EmailQuerySet(OutgoingQuerySet):
     def failed(self):
         """Those that did not arrive and are still worth sending: the same hasn't gone to a new address since."""
         return self.filter(~_sent_to_new_address(), state=Email.State.FAILED, expires_at__gt=timezone.now())
+
+    def with_working_links(self):
+        """Those whose reader has the same address still, and whose account hasn't been recovered since."""
+        is_later = Q(recipient__recovered_at=None) | Q(created_at__gte=F("recipient__recovered_at"))
+        return self.filter(is_later, address=F("recipient__email"))
 
     def last_to(self, people):
         """The last one that was sent, or failed, to the present address of each of `people`, who are ids."""
@@ -158,8 +163,11 @@ class Email(Outgoing):
 
     @property
     def has_dead_links(self):
-        """Whether it has links that were signed for an address that its reader no longer has. Needs `recipient`."""
-        return self.has_new_address and rendering.without_secrets(self.body) != self.body
+        """Whether it has links that were signed for an address that its reader no longer has, or before their account
+        was recovered. Needs `recipient`."""
+        recovered_at = self.recipient and self.recipient.recovered_at
+        is_outdated = self.has_new_address or bool(recovered_at and self.created_at < recovered_at)
+        return is_outdated and rendering.without_secrets(self.body) != self.body
 
     @property
     def can_be_refused(self):

@@ -5,8 +5,8 @@ from django.core import signing
 
 
 def token_for(person, what, *, purpose):
-    """A signed token for a link to `person` that carries the list `what`. It stops working once their email address
-    changes."""
+    """A signed token for a link to `person` that carries the list `what`. It stops working once their `link_salt`
+    changes, as it does with their email address."""
     return f"{person.pk}:{signing.dumps(what, salt=_salt(person, purpose))}"
 
 
@@ -32,4 +32,4 @@ def is_signed_by(signer, token):
 
 def _salt(person, purpose):
     """With the person's number, because an address such as head@ passes to the next head teacher."""
-    return f"{purpose} {person.pk} {person.email}"
+    return f"{purpose} {person.pk} {person.link_salt}"

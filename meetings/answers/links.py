@@ -63,7 +63,7 @@ def owner_of_reply_address(text):
 
 def _signature(meeting, person, key=None):
     """Short and in small letters, because it stands before the @ of an address."""
-    signed = signing.Signer(key=key, salt=f"{PURPOSE}.reply{person.email}").sign(f"{meeting}-{person.pk}")
+    signed = signing.Signer(key=key, salt=f"{PURPOSE}.reply{person.link_salt}").sign(f"{meeting}-{person.pk}")
     return hashlib.sha256(signed.encode()).hexdigest()[:24]
 
 

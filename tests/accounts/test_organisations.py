@@ -369,8 +369,17 @@ def test_a_new_address_does_not_leave_a_password_without_its_second_factor(
     assert (head.email, head.check_password(factories.PASSWORD)) == ("married@mossbank.example", still_works)
 
 
-def test_an_account_whose_user_name_is_the_old_address_is_disconnected_too(head):
-    claims = {"email": "ann.tate@mossbank.example", "preferred_username": head.email}
+@pytest.mark.parametrize(
+    "claims",
+    [
+        {"email": "ann@faraway.example", "preferred_username": "head@mossbank.example", **VOUCHED_FOR},
+        {"email": "it@mossbank.example", "preferred_username": "ann@faraway.example", **VOUCHED_FOR},
+        {"email": "ann@faraway.example"},
+    ],
+    ids=["its user name is the old address", "only its user name is the new one", "nobody vouches for the new one"],
+)
+def test_an_account_that_only_seems_to_have_moved_is_disconnected_too(head, provider, claims):
+    provider()
     SocialAccount.objects.create(user=head, provider="council", uid="1", extra_data={"id_token": claims})
 
     accounts.correct_address(head, "ann@faraway.example")
@@ -393,6 +402,7 @@ def test_whoever_also_has_an_app_keeps_their_password_with_a_new_address(client,
 def test_whoever_loses_their_password_with_their_address_reads_how_to_sign_in(client, head, provider):
     provider(email=head.email, amr=["pwd", "mfa"], **VOUCHED_FOR)
     press(client)
+    assert "your password stops working too" in words(client.get("/account/email/"))
 
     change_own_address(client, head, "married@mossbank.example")
 
@@ -589,11 +599,12 @@ def test_an_account_at_an_organisation_that_was_removed_is_not_offered(client, h
     [{"email": "thief@private.example", **VOUCHED_FOR}, {"email": "thief@mossbank.example"}],
     ids=["another domain", "nobody vouches"],
 )
-def test_an_account_that_is_not_the_organisations_own_is_not_connected(client, head, provider, claims):
+def test_an_account_that_is_not_the_organisations_own_is_not_connected(client, head, provider, claims, caplog):
     provider(domains=["mossbank.example"], amr=["mfa"], **claims)
 
     assert "Choose your work account with Northmoor Council" in text(connect(client, head))
     assert not SocialAccount.objects.exists()
+    assert f"doesn't vouch for in its domains: person {head.pk}" in caplog.text
 
 
 def test_the_owner_reads_which_account_was_connected(client, head, provider):
@@ -620,7 +631,7 @@ def test_a_schools_directory_does_not_follow_someone_to_the_council(client, head
     assert at_school.get("/account/settings/").status_code == 302
 
 
-def test_the_first_use_of_an_organisations_second_factor_ends_other_sessions(client, head, provider):
+def test_connecting_an_account_with_a_second_factor_ends_other_sessions(client, head, provider):
     thief = Client()
     thief.post("/account/login/", {"login": head.email, "password": factories.PASSWORD})
     assert thief.get("/account/settings/").status_code == 200

@@ -23,5 +23,5 @@ def place_of(token):
 
 
 def _signer(place):
-    address = place.person.email if place.person else place.guest_email
-    return signing.Signer(salt=f"training.feedback{address}")
+    salt = place.person.link_salt if place.person else place.guest_email
+    return signing.Signer(salt=f"training.feedback{salt}")

@@ -109,7 +109,7 @@ class Ticket(models.Model):
 
     @property
     def signer(self):
-        return signing.Signer(salt=f"training.ticket{self.address}")
+        return signing.Signer(salt=f"training.ticket{self.user.link_salt if self.user else self.email}")
 
     @property
     def link(self):

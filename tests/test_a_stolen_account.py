@@ -1,0 +1,139 @@
+"""Support gives someone back an account that a thief has used."""
+
+import re
+from datetime import timedelta
+
+import pytest
+from allauth.mfa.totp.internal.auth import TOTP, generate_totp_secret
+from django.core import mail
+from django.test import Client
+from django.urls import reverse
+from django.utils import timezone
+
+from accounts import actions
+from accounts.models import User
+from clusters.people import actions as people
+from clusters.permissions.table import Job
+from meetings import actions as meetings
+from meetings.answers.links import answer_link, owner_of_reply_address, reply_address
+from meetings.models import CalendarAddress, Meeting
+from meetings.tasks import invite_newcomers
+from outbox.delivery import deliver
+from outbox.models import Email, Mobile
+from outbox.rendering import text_of
+from tests import factories
+from tests.accounts.test_signing_in import code_in_the_email
+from tests.pages import words
+from tests.training.events.typed import publish
+from training.tickets import actions as tickets
+
+pytestmark = pytest.mark.usefixtures("no_earlier_attempts")
+
+
+@pytest.fixture
+def head(db):
+    return User.objects.create_user("ann@mossbank.example", factories.PASSWORD, name="Ann Tate")
+
+
+@pytest.fixture
+def give_back(db, sign_in):
+    support = sign_in(factories.person("support@portal.example", "Support", is_staff=True, is_superuser=True))
+
+    def choose(user):
+        page = support.post("/admin/accounts/user/", {"action": "recover", "_selected_action": [user.pk]}, follow=True)
+        user.refresh_from_db()
+        return page
+
+    return choose
+
+
+@pytest.fixture
+def meeting(cast):
+    starts_at = timezone.now() + timedelta(days=30)
+    times = {"starts_at": starts_at, "ends_at": starts_at + timedelta(hours=2)}
+    heads = Meeting(group=cast.cluster, title="Heads", host_school=cast.brook_lane, **times)
+    return meetings.schedule(heads, by=cast.organiser)
+
+
+def test_nothing_that_the_thief_set_up_is_left(head, give_back, sign_in):
+    thief, feed = sign_in(head), reverse("calendar_feed", args=[CalendarAddress.objects.add(head)])
+    TOTP.activate(head, generate_totp_secret())
+    head.socialaccount_set.create(provider="council", uid="17")
+    Mobile.objects.create(user=head, number="+447700900123", confirmed_at=timezone.now())
+    assert Client().get(feed).status_code == 200
+
+    assert f"can now only sign in with the address {head.email}" in words(give_back(head))
+
+    assert (thief.get("/account/settings/").status_code, Client().get(feed).status_code) == (302, 404)
+    assert not head.check_password(factories.PASSWORD)
+    assert not (head.second_steps())
+    assert not (head.socialaccount_set.exists())
+    assert not (Mobile.objects.exists())
+
+
+@pytest.mark.usefixtures("emails_go_out_at_once")
+def test_the_owner_of_an_account_that_was_closed_meanwhile_signs_in_with_a_code(client, head, give_back):
+    actions.close_account(head, by=None)
+
+    give_back(head)
+
+    client.post(reverse("account_request_login_code"), {"email": head.email})
+    client.post(reverse("account_confirm_login_code"), {"code": code_in_the_email()})
+    assert client.get("/account/settings/").context["user"] == head
+
+
+def test_the_owner_reads_what_was_done_in_their_name_lately(cast, give_back, emails_to, time_machine):
+    people.offer(cast.moss_bank, job=Job.TEACHER, email="al@mossbank.example", name="Al Early", by=cast.member)
+    time_machine.move_to(timezone.now() + timedelta(days=29))
+    people.offer(cast.moss_bank, job=Job.DEPUTY, email="thief@private.example", name="Dee Puty", by=cast.member)
+
+    give_back(cast.member)
+
+    said = text_of(emails_to(cast.member)[-1].body)
+    assert (f"{cast.moss_bank}: invited Dee Puty" in said, "Al Early" in said) == (True, False)
+
+
+def test_links_that_the_thief_copied_stop_working(cast, meeting, give_back, settings):
+    settings.REPLY_ADDRESS = "replies@portal.example"
+    ticket = tickets.book(publish(cast.cluster, by=cast.organiser), [], needs="", by=cast.member)
+    links = [answer_link(meeting, cast.moss_bank, cast.member), ticket.link]
+    replies_to = reply_address(meeting, cast.member)
+
+    def what_works():
+        return [*(Client().get(link).status_code == 200 for link in links), any(owner_of_reply_address(replies_to))]
+
+    assert all(what_works())
+
+    give_back(cast.member)
+
+    assert not any(what_works())
+
+
+def test_the_owner_is_invited_again_once_with_links_that_work(cast, meeting, give_back, time_machine):
+    deliver()
+    time_machine.move_to(timezone.now() + timedelta(days=10))  # nobody is a newcomer any more
+    give_back(cast.member)
+
+    invite_newcomers()
+    invite_newcomers()
+
+    _, again = Email.objects.about(meeting).to(cast.member).order_by("pk")
+    assert Client().get(re.search(r"/answer/[^\s/]+/", text_of(again.body))[0]).status_code == 200
+
+
+def test_an_email_that_was_waiting_has_no_link_that_no_longer_works(cast, meeting, give_back):
+    give_back(cast.member)
+
+    deliver()
+
+    (sent,) = [each for each in mail.outbox if each.to == [cast.member.email] and "Heads" in each.subject]
+    assert sent.body.startswith("Support has reset your account since we wrote this")
+    assert "/answer/" not in sent.body
+
+
+def test_someone_who_never_joined_does_not_get_an_account_by_it(db, give_back):
+    invited, _ = actions.invite("new@brooklane.example", "New teacher", purpose="teacher", by=None)
+
+    give_back(invited)
+
+    assert not User.objects.get(pk=invited.pk).is_active
