@@ -40,8 +40,10 @@ HAS_CHANGED = (
 @transaction.atomic
 def plan(authority, *, takes_effect_on, by):
     """Begin a plan for `authority`, which keeps everything until the plan names others; return it. Where there is one
-    already, it gets the new day."""
+    already, it gets the new day. Raises ValidationError for a council that is itself only planned."""
     _lock(authority)
+    if LocalAuthority.objects.only_planned().filter(pk=authority.pk).exists():
+        raise ValidationError(f"{authority} is only planned so far, so it can’t be reorganised yet.")
     refuse_day(takes_effect_on)
     found = Reorganisation.objects.of_authority(authority).open().first()
     if not found:

@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from clusters.actions import change
 from clusters.models import Group, HistoryLine, ImportRun, LocalAuthority, Post, Reorganisation, School, Transfer
+from clusters.people import actions as people
 from clusters.permissions.table import Job
 from clusters.register import actions as register
 from clusters.reorganisations import actions
@@ -267,6 +268,16 @@ def test_two_councils_exchange_schools_on_one_day(cast, tomorrow):
 
     assert cast.far_away in cast.ashworth.schools.all()
     assert cast.moss_bank in cast.elsewhere.schools.all()
+
+
+def test_the_officer_of_a_planned_council_cannot_keep_it_alive_with_a_plan_of_its_own(cast, tomorrow):
+    plan, new = actions.plan(cast.ashworth, takes_effect_on=tomorrow, by=cast.officer), factories.person()
+    planned = LocalAuthority(name="North Ashworth", code="991")
+    actions.give(plan, planned, takes_rest=True, officer=(new.name, new.email), by=cast.officer)
+    people.accept(new.posts.get(), by=new)
+
+    with pytest.raises(ValidationError, match="only planned"):
+        actions.plan(planned, takes_effect_on=tomorrow, by=new)
 
 
 def test_withdrawing_a_plan_dismisses_nobody_at_a_council_that_it_did_not_make(cast, tomorrow):
