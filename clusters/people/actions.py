@@ -131,6 +131,8 @@ def accept(post, *, by):
         _record(f"accepted the role of {post.title}{until}", post, by=by)
     if post.job in {Job.ORGANISER, Job.CLUSTER_SBM}:
         emails.manager_joined(post, by=by)
+    if post.authority_id:
+        emails.joined_council(post, by=by)
     if post.job in ACCOUNTABLE:
         emails.leader_joined(post, members.leaders_of(post.school), by=by)
     if post.job in {Job.CHAIR_OF_GOVERNORS, Job.GOVERNORS_CLERK}:

@@ -98,6 +98,13 @@ def manager_joined(post, *, by):
     outbox.tell(line, to=to, about=post.group, by=by)
 
 
+def joined_council(post, *, by):
+    """A council's officers check that they know who can now see all its schools and groups."""
+    line = f"{post.user} {post.news}" + (f". {post.offered_by} invited them" if post.offered_by else "")
+    url = reverse("clusters:officers", args=[post.authority.code])
+    outbox.tell(line, to=members.officers_of(post.authority), about=post.authority, url=url, must_act=True, by=by)
+
+
 def declined(post, *, by):
     """Tell whoever invited the person, and whoever wants to hand over. If either has left, tell those who can invite
     someone else."""

@@ -79,7 +79,7 @@ def school_pay_to_changed(settings, before, *, by):
     asked = SharedInvoice.objects.asked().any_of(Q(pk__in=paid), Q(corrects__in=paid))
     coming = [each for invoice in asked for each in new_recharges(invoice) if each.route == Recharge.Route.INVOICE]
     will_pay = [each.payer for each in coming if each.payee == settings.school and is_member(each.payer)]
-    to = list(members.budget_holders([settings.school, *will_pay]))
+    to = [*members.leaders_of(settings.school), *members.budget_holders(will_pay)]
     for group in Group.objects.filter(pk__in=by_bank.payable_by_funds().values("invoice__group")):
         to += people_with(MONEY_MANAGERS, on=group)
     _pay_to_changed(settings.school, before, settings.pay_to, owed=owed, to=to, by=by)

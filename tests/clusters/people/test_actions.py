@@ -408,3 +408,13 @@ def test_a_head_teacher_reads_what_a_new_leader_can_do(cast, emails_to, job, can
     actions.accept(actions.offer(cast.moss_bank, job=job, email=new.email, name=new.name, by=cast.officer), by=new)
 
     assert f"They can {can} school" in emails_to(cast.member)[-1].text
+
+
+def test_a_councils_officers_hear_of_a_new_one_and_who_invited_them(cast, news_to):
+    colleague, new = factories.person(name="Rob Gale"), factories.person(name="Governance Team")
+    factories.post(colleague, cast.ashworth)
+
+    actions.accept(actions.offer(cast.ashworth, job=Job.OFFICER, email=new.email, name=new.name, by=colleague), by=new)
+
+    (line,) = news_to(cast.officer)
+    assert ("Governance Team" in line, line.endswith("Rob Gale invited them"), news_to(new)) == (True, True, [])

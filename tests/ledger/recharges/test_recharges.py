@@ -484,6 +484,15 @@ def test_whoever_owes_a_school_is_told_when_its_bank_details_change(seven, invoi
     assert told == [True, True, False]  # the third pays by journal
 
 
+def test_the_chair_of_governors_is_told_too_for_a_head_teacher_may_be_alone(seven, sign_in, emails_to):
+    chair, client = factories.person(), sign_in(seven.heads[0])
+    factories.post(chair, seven.schools[0], "chair_of_governors")
+
+    press(client, client.get(page("finance", seven.schools[0])), pay_to="Sort code 12-34-56")
+
+    assert "has changed how you pay it" in emails_to(chair)[-1].subject
+
+
 def test_a_reminder_lists_all_that_is_late(seven, emails_to, time_machine):
     time_machine.move_to(timezone.now().replace(hour=12))
     first, _ = seven.issued(), seven.issued(title="First aid")
