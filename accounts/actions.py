@@ -112,6 +112,7 @@ def correct_address(user, email):
     Email.objects.filter(address=user.email, recipient=None).withdraw()
     if User.objects.normalize_email(email) != user.email:
         give_up_address(user, user.email, new=User.objects.normalize_email(email))
+        _withdraw_invitations(user)  # or their reminders would bring a new link to whatever address support typed
     user.email, user.email_changed_at = User.objects.normalize_email(email), timezone.now()
     user.save(update_fields=["email", "email_changed_at"])
     user.emailaddress_set.all().delete()
@@ -166,7 +167,7 @@ def close_account(user, *, by):
     user = _locked(user.pk)
     user.is_active = False
     user.save(update_fields=["is_active"])
-    user.invitations.filter(accepted_at=None, withdrawn_at=None).update(withdrawn_at=timezone.now())
+    _withdraw_invitations(user)
     sign_out_everywhere(user)
 
 
@@ -193,23 +194,37 @@ def turn_off_two_step(user):
 
 @transaction.atomic
 def recover(user):
-    """Give `user` back an account that someone else has used, and reopen it if it was closed meanwhile. Whatever that
-    person may have set up or copied stops working. The owner gets a list of what was done in their name."""
+    """Give `user` back an account that someone else has used, and reopen it if it was closed meanwhile. The ways in
+    that this person may have set up or copied stop working. Nothing that they did is undone: the owner gets a list."""
     user = _locked(user.pk)
     user.set_unusable_password()
     user.is_active, user.recovered_at = True, timezone.now()
     user.save(update_fields=["password", "is_active", "recovered_at"])
     turn_off_two_step(user)
     user.calendar_addresses.all().delete()
+    if hasattr(user, "own_calendar"):
+        user.own_calendar.delete()
     texts.stop(by=user)
-    done = user.history.filter(at__gt=user.recovered_at - RECENTLY).select_related("group", "school").order_by("-pk")
-    outbox.send("accounts/emails/recovered", to=[user], about=user, done=done, days=RECENTLY.days)
+    outbox.choose_summary(user.pk, is_wanted=True)
+    since = user.recovered_at - RECENTLY
+    outbox.send(
+        "accounts/emails/recovered",
+        to=[user],
+        about=user,
+        days=RECENTLY.days,
+        done=user.history.filter(at__gt=since).select_related("group", "school").order_by("-pk"),
+        done_as_support=user.logentry_set.filter(action_time__gt=since),
+    )
 
 
 def sign_out_everywhere(user, *, but=None):
     """End every session of `user`, who may sign in again, `but` the one with that key."""
     for session in UserSession.objects.filter(user=user).exclude(session_key=but):
         session.end()
+
+
+def _withdraw_invitations(user):
+    user.invitations.filter(accepted_at=None, withdrawn_at=None).update(withdrawn_at=timezone.now())
 
 
 def _open_invitation(user, *, purpose, about, until, by):

@@ -56,7 +56,7 @@ def _why_not_connected(user, sociallogin):
     if not organisations.may_vouch_for(user.email, sociallogin):
         return f"You sign in here as {user.email}, which isn’t an address of {name}."
     if not organisations.is_own_account(sociallogin):
-        return f"Choose your work account with {name}, not a personal one. If you did, tell support."
+        return f"Choose your work account with {name}. If that is the one you chose, tell support."
     return ""
 
 
@@ -93,6 +93,13 @@ class AccountAdapter(DefaultAccountAdapter):
     def is_open_for_signup(self, request):
         """No: people come by invitation only."""
         return False
+
+    def set_password(self, user, password):
+        """Save only the password, unless it has changed meanwhile. allauth would save all of `user` as it was read, and
+        so reopen an account that support has just closed."""
+        unchanged = User.objects.filter(pk=user.pk, password=user.password)
+        user.set_password(password)
+        unchanged.update(password=user.password)
 
     def get_password_change_redirect_url(self, request):
         """The account's page, which says what was done; allauth would show the empty form again."""

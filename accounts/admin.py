@@ -35,8 +35,8 @@ class UserForm(SharedForm, forms.ModelForm):
 class UserAdmin(SupportAdmin):
     """A person: support corrects name and address, and closes and reopens accounts."""
 
-    list_display = ["email", "name", "id", "joined_at", "is_active", "is_staff"]
-    list_filter = ["is_active", "is_staff"]
+    list_display = ["email", "name", "id", "joined_at", "is_active", "is_staff", "is_superuser"]
+    list_filter = ["is_active", "is_staff", "is_superuser"]
     search_fields = ["email", "name"]
     search_help_text = "Part of a name or an address, or the number of a person in the log"
     form = UserForm

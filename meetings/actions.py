@@ -245,7 +245,7 @@ def invite_newcomers(meeting):
         else:
             emails.invitation(meeting, invited, to=newcomers, by=by)
         names = ", ".join(map(str, newcomers)) if len(newcomers) <= 7 else f"{len(newcomers)} people"
-        text = f"invited {names} to “{meeting}”, who came in, came back or changed their address after it was booked"
+        text = f"invited {names} to “{meeting}”, who came in, came back or needed new links after it was booked"
         _record(text, meeting, by=None)
 
 

@@ -202,7 +202,7 @@ def replace(text, new, *, pattern_of, about):
 @transaction.atomic
 def send_again(email):
     """Queue an email that failed once more. Raises ValidationError if it can't be sent again, also if its reader has
-    left a job since: it may no longer be meant for them. Nor can one whose links were signed for an earlier address."""
+    left a job since: it may no longer be meant for them. Nor can one whose links no longer work."""
     queued = Email.objects.failed().filter(pk=email.pk, sent_at=None).exclude(recipient__is_active=False)
     again = {"state": Email.State.QUEUED, "next_try_at": timezone.now(), "last_error": ""}
     again |= {"attempts": 0, "unconfirmed_attempts": 0}

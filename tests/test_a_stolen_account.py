@@ -5,6 +5,8 @@ from datetime import timedelta
 
 import pytest
 from allauth.mfa.totp.internal.auth import TOTP, generate_totp_secret
+from allauth.socialaccount.models import SocialAccount
+from allauth.socialaccount.providers.oauth2.client import OAuth2Client
 from django.core import mail
 from django.test import Client
 from django.urls import reverse
@@ -16,18 +18,22 @@ from clusters.people import actions as people
 from clusters.permissions.table import Job
 from meetings import actions as meetings
 from meetings.answers.links import answer_link, owner_of_reply_address, reply_address
-from meetings.models import CalendarAddress, Meeting
+from meetings.models import CalendarAddress, Meeting, OwnCalendar
 from meetings.tasks import invite_newcomers
 from outbox.delivery import deliver
-from outbox.models import Email, Mobile
+from outbox.models import Email, Mobile, Unsubscribed
 from outbox.rendering import text_of
 from tests import factories
+from tests.accounts.test_organisations import VOUCHED_FOR, connect
 from tests.accounts.test_signing_in import code_in_the_email
 from tests.pages import words
+from tests.together import at_once, overlapping
 from tests.training.events.typed import publish
+from training.feedback.links import link_to_answer
 from training.tickets import actions as tickets
 
 pytestmark = pytest.mark.usefixtures("no_earlier_attempts")
+THIEFS = "crooked walnut ferry 27"
 
 
 @pytest.fixture
@@ -60,15 +66,16 @@ def test_nothing_that_the_thief_set_up_is_left(head, give_back, sign_in):
     TOTP.activate(head, generate_totp_secret())
     head.socialaccount_set.create(provider="council", uid="17")
     Mobile.objects.create(user=head, number="+447700900123", confirmed_at=timezone.now())
+    OwnCalendar.objects.create(user=head, encrypted=b"theirs")
+    Unsubscribed.objects.create(user=head)
     assert Client().get(feed).status_code == 200
 
     assert f"can now only sign in with the address {head.email}" in words(give_back(head))
 
     assert (thief.get("/account/settings/").status_code, Client().get(feed).status_code) == (302, 404)
     assert not head.check_password(factories.PASSWORD)
-    assert not (head.second_steps())
-    assert not (head.socialaccount_set.exists())
-    assert not (Mobile.objects.exists())
+    assert not head.second_steps()
+    assert not any(model.objects.exists() for model in (SocialAccount, Mobile, OwnCalendar, Unsubscribed))
 
 
 @pytest.mark.usefixtures("emails_go_out_at_once")
@@ -96,7 +103,7 @@ def test_the_owner_reads_what_was_done_in_their_name_lately(cast, give_back, ema
 def test_links_that_the_thief_copied_stop_working(cast, meeting, give_back, settings):
     settings.REPLY_ADDRESS = "replies@portal.example"
     ticket = tickets.book(publish(cast.cluster, by=cast.organiser), [], needs="", by=cast.member)
-    links = [answer_link(meeting, cast.moss_bank, cast.member), ticket.link]
+    links = [answer_link(meeting, cast.moss_bank, cast.member), ticket.link, link_to_answer(ticket.place)]
     replies_to = reply_address(meeting, cast.member)
 
     def what_works():
@@ -137,3 +144,55 @@ def test_someone_who_never_joined_does_not_get_an_account_by_it(db, give_back):
     give_back(invited)
 
     assert not User.objects.get(pk=invited.pk).is_active
+
+
+def test_support_staff_read_what_was_done_in_the_admin(head, give_back, sign_in, emails_to):
+    colleague = factories.person(is_staff=True, is_superuser=True)
+    sign_in(colleague).post("/admin/accounts/user/", {"action": "turn_off_two_step", "_selected_action": [head.pk]})
+
+    give_back(colleague)
+
+    assert "as support, Ann Tate: Turned off two-step verification" in text_of(emails_to(colleague)[-1].body)
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_new_password_at_the_same_moment_does_not_reopen_the_account(client, head):
+    client.post("/account/login/", {"login": head.email, "password": factories.PASSWORD})
+    typed = {"oldpassword": factories.PASSWORD, "password1": THIEFS, "password2": THIEFS}
+
+    overlapping(lambda: actions.close_account(head, by=None), lambda: client.post("/account/password/change/", typed))
+
+    assert not User.objects.get(pk=head.pk).is_active
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_new_password_at_the_same_moment_does_not_outlast_the_recovery(client, head):
+    client.post("/account/login/", {"login": head.email, "password": factories.PASSWORD})
+    typed = {"oldpassword": factories.PASSWORD, "password1": THIEFS, "password2": THIEFS}
+
+    overlapping(lambda: actions.recover(head), lambda: client.post("/account/password/change/", typed))
+
+    head.refresh_from_db()
+    assert head.recovered_at
+    assert not head.has_usable_password()
+
+
+@pytest.mark.django_db(transaction=True)
+def test_an_account_is_not_connected_if_support_recovered_ours_while_the_organisation_answered(
+    client, head, provider, monkeypatch
+):
+    """Connecting saves all of the person as they were read. allauth reads the session again first, and finds none."""
+    provider(email=head.email, **VOUCHED_FOR)
+    get_access_token = OAuth2Client.get_access_token
+
+    def slowly(*args, **kwargs):
+        at_once(lambda: actions.recover(head))  # outside this request
+        return get_access_token(*args, **kwargs)
+
+    monkeypatch.setattr(OAuth2Client, "get_access_token", slowly)
+
+    connect(client, head)
+
+    head.refresh_from_db()
+    assert not (head.has_usable_password())
+    assert not (head.socialaccount_set.exists())

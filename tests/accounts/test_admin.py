@@ -17,6 +17,7 @@ from accounts.models import Invitation, User
 from clusters.models import Grant, Post
 from clusters.people import actions as people
 from clusters.permissions.table import Job
+from clusters.tasks import remind_invited
 from home.personal_data.actions import erase
 from outbox.models import Email, Unsubscribed
 from tests import factories
@@ -335,3 +336,23 @@ def test_support_reads_that_access_stays_with_the_freed_account(cast, sign_in, s
     page = sign_in(support).post(page_of(cast.member), {"email": "left@left.invalid", "name": "Ann Lee"}, follow=True)
 
     assert f"If that was meant for whoever gets {earlier} now, ask them to stop it" in page.text
+
+
+def test_a_superuser_who_is_not_staff_can_be_found(sign_in, superuser, head):
+    hidden = factories.person(is_superuser=True)
+
+    page = sign_in(superuser).get("/admin/accounts/user/", {"is_superuser__exact": "1"})
+
+    assert set(page.context["cl"].result_list) == {superuser, hidden}
+
+
+def test_an_invitation_goes_to_a_corrected_address_only_when_it_is_sent_again(cast, sign_in, support, time_machine):
+    post = people.offer(cast.brook_lane, job=Job.SBM, email="nina@brooklane.example", name="Nina", by=cast.officer)
+    sign_in(support).post(page_of(post.user), {"email": "other@private.example", "name": "Nina"})
+    time_machine.move_to(timezone.now() + timedelta(days=7, hours=1))
+
+    remind_invited()
+    assert not Email.objects.filter(address="other@private.example").exists()
+
+    people.resend(post, by=cast.officer)
+    assert Email.objects.filter(address="other@private.example").exists()

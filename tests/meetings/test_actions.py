@@ -357,7 +357,7 @@ def test_a_new_head_teacher_is_invited_once_to_what_lies_ahead(cast, draft, meet
     (email,) = emails_to(successor)
     assert email.subject == "Spring meeting, Thursday 14 January: is Moss Bank coming?"
     assert HistoryLine.objects.latest("pk").text == (
-        "invited New head teacher, Moss Bank to “Spring meeting”, who came in, came back or changed their address "
+        "invited New head teacher, Moss Bank to “Spring meeting”, who came in, came back or needed new links "
         "after it was booked"
     )
 

@@ -9,7 +9,7 @@ from training.models import Place
 
 
 def link_to_answer(place):
-    """The address of the questions for whoever had `place`. It works while they have the same email address."""
+    """The address of the questions for whoever had `place`. It works while they have the same `link_salt`."""
     return absolute(reverse("training:feedback", args=[_signer(place).sign(place.pk)]))
 
 

@@ -104,7 +104,7 @@ class Ticket(models.Model):
 
     @property
     def token(self):
-        """Lets whoever has it see and change the ticket. It stops working once the person's address changes."""
+        """Lets whoever has it see and change the ticket. It stops working once the person's `link_salt` changes."""
         return self.signer.sign(self.pk)
 
     @property
