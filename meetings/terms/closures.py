@@ -27,8 +27,8 @@ HOLIDAYS = {
     12: "Christmas holidays",
 }
 """By the month in which they begin. The others are half terms."""
-ESTIMATED = "summer holidays (estimated)"
-"""While nobody has entered when the next school year begins."""
+ESTIMATED = "probably holidays"
+"""The summer holidays, while nobody has entered when the next school year begins. It has to fit a day of the month."""
 SCHOOLS_NAMED = 4
 
 

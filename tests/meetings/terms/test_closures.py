@@ -154,4 +154,4 @@ def test_the_summer_holidays_are_estimated_while_next_years_dates_are_missing(ca
 
     closed = closures.by_school([cast.moss_bank], term_ends, date(2027, 9, 30))[cast.moss_bank.pk]
 
-    assert max(day for day, why in closed.items() if why == "summer holidays (estimated)") == last_closed
+    assert max(day for day, why in closed.items() if why == "probably holidays") == last_closed
