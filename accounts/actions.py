@@ -21,7 +21,7 @@ from outbox.texts import actions as texts
 
 TOKEN_BYTES = 32
 RECENTLY = timedelta(days=28)
-"""How far back the owner of a recovered account reads what was done with it."""
+"""How far back the owner of an account that was reset reads what was done with it."""
 NO_LONGER_OPEN = "This invitation can no longer be used."
 ALREADY_JOINED = "This person has already joined."
 
@@ -193,22 +193,22 @@ def turn_off_two_step(user):
 
 
 @transaction.atomic
-def recover(user):
+def reset(user):
     """Give `user` back an account that someone else has used, and reopen it if it was closed meanwhile. The ways in
     that this person may have set up or copied stop working. Nothing that they did is undone: the owner gets a list."""
     user = _locked(user.pk)
     user.set_unusable_password()
-    user.is_active, user.recovered_at = True, timezone.now()
-    user.save(update_fields=["password", "is_active", "recovered_at"])
+    user.is_active, user.reset_at = True, timezone.now()
+    user.save(update_fields=["password", "is_active", "reset_at"])
     turn_off_two_step(user)
     user.calendar_addresses.all().delete()
     if hasattr(user, "own_calendar"):
         user.own_calendar.delete()
     texts.stop(by=user)
     outbox.choose_summary(user.pk, is_wanted=True)
-    since = user.recovered_at - RECENTLY
+    since = user.reset_at - RECENTLY
     outbox.send(
-        "accounts/emails/recovered",
+        "accounts/emails/reset",
         to=[user],
         about=user,
         days=RECENTLY.days,

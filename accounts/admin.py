@@ -54,7 +54,7 @@ class UserAdmin(SupportAdmin):
     ]
     filter_horizontal = ["groups"]
     readonly_fields = ["joined_at", "last_login", "is_active", "gets_summary"]
-    actions = ["close_accounts", "reopen_accounts", "sign_out_everywhere", "turn_off_two_step", "recover"]
+    actions = ["close_accounts", "reopen_accounts", "sign_out_everywhere", "turn_off_two_step", "reset_accounts"]
 
     def get_queryset(self, request):
         """Only a superuser sees support staff: whoever changes their address can take over their rights."""
@@ -152,12 +152,12 @@ class UserAdmin(SupportAdmin):
             self.log_change(request, user, "Turned off two-step verification")
             self.message_user(request, f"Two-step verification is off for {user}.")
 
-    @admin.action(description="Give the account back to its owner (someone else has used it)", permissions=["change"])
-    def recover(self, request, chosen):
-        """Recover each chosen account, unless its person was erased."""
+    @admin.action(description="Reset the accounts (used by someone else)", permissions=["change"])
+    def reset_accounts(self, request, chosen):
+        """Reset each chosen account, unless its person was erased."""
         for user in chosen.who_joined_once().exclude(email__endswith=ERASED):
-            actions.recover(user)
-            self.log_change(request, user, "Gave the account back to its owner")
+            actions.reset(user)
+            self.log_change(request, user, "Reset the account")
             done = f"{user} can now only sign in with the address {user.email}."
             self.message_user(request, f"{done} If that isn’t theirs, correct it and do this again.")
 

@@ -18,8 +18,8 @@ FREED = "@freed.invalid"
 
 class UserQuerySet(models.QuerySet):
     def to_invite_again(self, since):
-        """People who got a new address, or whose account was reopened or recovered, on the day `since` or later."""
-        has_new_links = Q(email_changed_at__date__gte=since) | Q(recovered_at__date__gte=since)
+        """People who got a new address, or whose account was reopened or reset, on the day `since` or later."""
+        has_new_links = Q(email_changed_at__date__gte=since) | Q(reset_at__date__gte=since)
         return self.filter(has_new_links | Q(reopened_at__date__gte=since))
 
     def who_joined(self):
@@ -67,7 +67,7 @@ class User(AbstractBaseUser, PermissionsMixin):
     joined_at = models.DateTimeField(null=True, blank=True, editable=False)
     email_changed_at = models.DateTimeField(null=True, blank=True, editable=False)
     reopened_at = models.DateTimeField(null=True, blank=True, editable=False)
-    recovered_at = models.DateTimeField(null=True, blank=True, editable=False)
+    reset_at = models.DateTimeField(null=True, blank=True, editable=False)
     is_active = models.BooleanField(default=True)
     is_staff = models.BooleanField(default=False)
 
@@ -105,8 +105,8 @@ class User(AbstractBaseUser, PermissionsMixin):
     @property
     def link_salt(self):
         """What links to the person are signed with. They stop working when it changes: with the person's address, and
-        when their account is recovered from someone else."""
-        return f"{self.email} {self.recovered_at.timestamp()}" if self.recovered_at else self.email
+        when support resets their account."""
+        return f"{self.email} {self.reset_at.timestamp()}" if self.reset_at else self.email
 
 
 class InvitationQuerySet(models.QuerySet):

@@ -37,8 +37,8 @@ class EmailQuerySet(OutgoingQuerySet):
         return self.filter(~_sent_to_new_address(), state=Email.State.FAILED, expires_at__gt=timezone.now())
 
     def with_working_links(self):
-        """Those whose reader has the same address still, and whose account hasn't been recovered since."""
-        is_later = Q(recipient__recovered_at=None) | Q(created_at__gte=F("recipient__recovered_at"))
+        """Those whose reader has the same address still, and whose account hasn't been reset since."""
+        is_later = Q(recipient__reset_at=None) | Q(created_at__gte=F("recipient__reset_at"))
         return self.filter(is_later, address=F("recipient__email"))
 
     def last_to(self, people):
@@ -164,9 +164,9 @@ class Email(Outgoing):
     @property
     def has_dead_links(self):
         """Whether it has links that were signed for an address that its reader no longer has, or before their account
-        was recovered. Needs `recipient`."""
-        recovered_at = self.recipient and self.recipient.recovered_at
-        is_outdated = self.has_new_address or bool(recovered_at and self.created_at < recovered_at)
+        was reset. Needs `recipient`."""
+        reset_at = self.recipient and self.recipient.reset_at
+        is_outdated = self.has_new_address or bool(reset_at and self.created_at < reset_at)
         return is_outdated and rendering.without_secrets(self.body) != self.body
 
     @property

@@ -1,4 +1,4 @@
-"""Support gives someone back an account that a thief has used."""
+"""Support resets an account that a thief has used."""
 
 import re
 from datetime import timedelta
@@ -42,11 +42,13 @@ def head(db):
 
 
 @pytest.fixture
-def give_back(db, sign_in):
+def support_resets(db, sign_in):
     support = sign_in(factories.person("support@portal.example", "Support", is_staff=True, is_superuser=True))
 
     def choose(user):
-        page = support.post("/admin/accounts/user/", {"action": "recover", "_selected_action": [user.pk]}, follow=True)
+        page = support.post(
+            "/admin/accounts/user/", {"action": "reset_accounts", "_selected_action": [user.pk]}, follow=True
+        )
         user.refresh_from_db()
         return page
 
@@ -61,7 +63,7 @@ def meeting(cast):
     return meetings.schedule(heads, by=cast.organiser)
 
 
-def test_nothing_that_the_thief_set_up_is_left(head, give_back, sign_in):
+def test_nothing_that_the_thief_set_up_is_left(head, support_resets, sign_in):
     thief, feed = sign_in(head), reverse("calendar_feed", args=[CalendarAddress.objects.add(head)])
     TOTP.activate(head, generate_totp_secret())
     head.socialaccount_set.create(provider="council", uid="17")
@@ -70,7 +72,7 @@ def test_nothing_that_the_thief_set_up_is_left(head, give_back, sign_in):
     Unsubscribed.objects.create(user=head)
     assert Client().get(feed).status_code == 200
 
-    assert f"can now only sign in with the address {head.email}" in words(give_back(head))
+    assert f"can now only sign in with the address {head.email}" in words(support_resets(head))
 
     assert (thief.get("/account/settings/").status_code, Client().get(feed).status_code) == (302, 404)
     assert not head.check_password(factories.PASSWORD)
@@ -79,28 +81,28 @@ def test_nothing_that_the_thief_set_up_is_left(head, give_back, sign_in):
 
 
 @pytest.mark.usefixtures("emails_go_out_at_once")
-def test_the_owner_of_an_account_that_was_closed_meanwhile_signs_in_with_a_code(client, head, give_back):
+def test_the_owner_of_an_account_that_was_closed_meanwhile_signs_in_with_a_code(client, head, support_resets):
     actions.close_account(head, by=None)
 
-    give_back(head)
+    support_resets(head)
 
     client.post(reverse("account_request_login_code"), {"email": head.email})
     client.post(reverse("account_confirm_login_code"), {"code": code_in_the_email()})
     assert client.get("/account/settings/").context["user"] == head
 
 
-def test_the_owner_reads_what_was_done_in_their_name_lately(cast, give_back, emails_to, time_machine):
+def test_the_owner_reads_what_was_done_in_their_name_lately(cast, support_resets, emails_to, time_machine):
     people.offer(cast.moss_bank, job=Job.TEACHER, email="al@mossbank.example", name="Al Early", by=cast.member)
     time_machine.move_to(timezone.now() + timedelta(days=29))
     people.offer(cast.moss_bank, job=Job.DEPUTY, email="thief@private.example", name="Dee Puty", by=cast.member)
 
-    give_back(cast.member)
+    support_resets(cast.member)
 
     said = text_of(emails_to(cast.member)[-1].body)
     assert (f"{cast.moss_bank}: invited Dee Puty" in said, "Al Early" in said) == (True, False)
 
 
-def test_links_that_the_thief_copied_stop_working(cast, meeting, give_back, settings):
+def test_links_that_the_thief_copied_stop_working(cast, meeting, support_resets, settings):
     settings.REPLY_ADDRESS = "replies@portal.example"
     ticket = tickets.book(publish(cast.cluster, by=cast.organiser), [], needs="", by=cast.member)
     links = [answer_link(meeting, cast.moss_bank, cast.member), ticket.link, link_to_answer(ticket.place)]
@@ -111,15 +113,15 @@ def test_links_that_the_thief_copied_stop_working(cast, meeting, give_back, sett
 
     assert all(what_works())
 
-    give_back(cast.member)
+    support_resets(cast.member)
 
     assert not any(what_works())
 
 
-def test_the_owner_is_invited_again_once_with_links_that_work(cast, meeting, give_back, time_machine):
+def test_the_owner_is_invited_again_once_with_links_that_work(cast, meeting, support_resets, time_machine):
     deliver()
     time_machine.move_to(timezone.now() + timedelta(days=10))  # nobody is a newcomer any more
-    give_back(cast.member)
+    support_resets(cast.member)
 
     invite_newcomers()
     invite_newcomers()
@@ -128,8 +130,8 @@ def test_the_owner_is_invited_again_once_with_links_that_work(cast, meeting, giv
     assert Client().get(re.search(r"/answer/[^\s/]+/", text_of(again.body))[0]).status_code == 200
 
 
-def test_an_email_that_was_waiting_has_no_link_that_no_longer_works(cast, meeting, give_back):
-    give_back(cast.member)
+def test_an_email_that_was_waiting_has_no_link_that_no_longer_works(cast, meeting, support_resets):
+    support_resets(cast.member)
 
     deliver()
 
@@ -138,19 +140,19 @@ def test_an_email_that_was_waiting_has_no_link_that_no_longer_works(cast, meetin
     assert "/answer/" not in sent.body
 
 
-def test_someone_who_never_joined_does_not_get_an_account_by_it(db, give_back):
+def test_someone_who_never_joined_does_not_get_an_account_by_it(db, support_resets):
     invited, _ = actions.invite("new@brooklane.example", "New teacher", purpose="teacher", by=None)
 
-    give_back(invited)
+    support_resets(invited)
 
     assert not User.objects.get(pk=invited.pk).is_active
 
 
-def test_support_staff_read_what_was_done_in_the_admin(head, give_back, sign_in, emails_to):
+def test_support_staff_read_what_was_done_in_the_admin(head, support_resets, sign_in, emails_to):
     colleague = factories.person(is_staff=True, is_superuser=True)
     sign_in(colleague).post("/admin/accounts/user/", {"action": "turn_off_two_step", "_selected_action": [head.pk]})
 
-    give_back(colleague)
+    support_resets(colleague)
 
     assert "as support, Ann Tate: Turned off two-step verification" in text_of(emails_to(colleague)[-1].body)
 
@@ -166,19 +168,19 @@ def test_a_new_password_at_the_same_moment_does_not_reopen_the_account(client, h
 
 
 @pytest.mark.django_db(transaction=True)
-def test_a_new_password_at_the_same_moment_does_not_outlast_the_recovery(client, head):
+def test_a_new_password_at_the_same_moment_does_not_outlast_the_reset(client, head):
     client.post("/account/login/", {"login": head.email, "password": factories.PASSWORD})
     typed = {"oldpassword": factories.PASSWORD, "password1": THIEFS, "password2": THIEFS}
 
-    overlapping(lambda: actions.recover(head), lambda: client.post("/account/password/change/", typed))
+    overlapping(lambda: actions.reset(head), lambda: client.post("/account/password/change/", typed))
 
     head.refresh_from_db()
-    assert head.recovered_at
+    assert head.reset_at
     assert not head.has_usable_password()
 
 
 @pytest.mark.django_db(transaction=True)
-def test_an_account_is_not_connected_if_support_recovered_ours_while_the_organisation_answered(
+def test_an_account_is_not_connected_if_support_reset_ours_while_the_organisation_answered(
     client, head, provider, monkeypatch
 ):
     """Connecting saves all of the person as they were read. allauth reads the session again first, and finds none."""
@@ -186,7 +188,7 @@ def test_an_account_is_not_connected_if_support_recovered_ours_while_the_organis
     get_access_token = OAuth2Client.get_access_token
 
     def slowly(*args, **kwargs):
-        at_once(lambda: actions.recover(head))  # outside this request
+        at_once(lambda: actions.reset(head))  # outside this request
         return get_access_token(*args, **kwargs)
 
     monkeypatch.setattr(OAuth2Client, "get_access_token", slowly)

@@ -11,7 +11,7 @@ class Migration(migrations.Migration):
     operations = [
         migrations.AddField(
             model_name="user",
-            name="recovered_at",
+            name="reset_at",
             field=models.DateTimeField(blank=True, editable=False, null=True),
         ),
     ]
