@@ -112,7 +112,8 @@ def correct_address(user, email):
     Email.objects.filter(address=user.email, recipient=None).withdraw()
     if User.objects.normalize_email(email) != user.email:
         give_up_address(user, user.email, new=User.objects.normalize_email(email))
-        _withdraw_invitations(user)  # or their reminders would bring a new link to whatever address support typed
+        if not user.has_joined:
+            _withdraw_invitations(user)  # or their reminders would bring a new link to whatever address support typed
     user.email, user.email_changed_at = User.objects.normalize_email(email), timezone.now()
     user.save(update_fields=["email", "email_changed_at"])
     user.emailaddress_set.all().delete()
@@ -195,7 +196,7 @@ def turn_off_two_step(user):
 @transaction.atomic
 def reset(user):
     """Give `user` back an account that someone else has used, and reopen it if it was closed meanwhile. The ways in
-    that this person may have set up or copied stop working. Nothing that they did is undone: the owner gets a list."""
+    that this person may have set up or copied stop working. What they did in groups stays: the owner gets a list."""
     user = _locked(user.pk)
     user.set_unusable_password()
     user.is_active, user.reset_at = True, timezone.now()

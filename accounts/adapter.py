@@ -95,11 +95,10 @@ class AccountAdapter(DefaultAccountAdapter):
         return False
 
     def set_password(self, user, password):
-        """Save only the password, unless it has changed meanwhile. allauth would save all of `user` as it was read, and
-        so reopen an account that support has just closed."""
-        unchanged = User.objects.filter(pk=user.pk, password=user.password)
+        """Save only the password, and not if support has reset the account meanwhile. allauth would save all of `user`
+        as it was read, and so reopen an account that has just been closed."""
         user.set_password(password)
-        unchanged.update(password=user.password)
+        User.objects.filter(pk=user.pk, reset_at=user.reset_at).update(password=user.password)
 
     def get_password_change_redirect_url(self, request):
         """The account's page, which says what was done; allauth would show the empty form again."""

@@ -91,7 +91,7 @@ class UserAdmin(SupportAdmin):
             actions.correct_address(obj, obj.email)
             obj.refresh_from_db(fields=["email_changed_at", "password"])
             if not obj.has_joined:
-                advice = "Nothing has gone to the new address yet. Whoever invited them can press “Invite again”."
+                advice = "Nothing goes to the new address until whoever invited them presses “Invite again”. Ask them."
                 self.message_user(request, advice, messages.WARNING)
             else:
                 earlier = form.initial["email"]

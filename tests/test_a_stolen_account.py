@@ -198,3 +198,11 @@ def test_an_account_is_not_connected_if_support_reset_ours_while_the_organisatio
     head.refresh_from_db()
     assert not (head.has_usable_password())
     assert not (head.socialaccount_set.exists())
+
+
+def test_whoever_sent_an_email_that_failed_reads_why_it_cannot_be_sent_again(cast, meeting, support_resets, sign_in):
+    Email.objects.to(cast.member).update(state=Email.State.FAILED)
+
+    support_resets(cast.member)
+
+    assert "Its links no longer work" in words(sign_in(cast.organiser).get(reverse("outbox:sent")))

@@ -40,10 +40,10 @@ HAS_CHANGED = (
 @transaction.atomic
 def plan(authority, *, takes_effect_on, by):
     """Begin a plan for `authority`, which keeps everything until the plan names others; return it. Where there is one
-    already, it gets the new day. Raises ValidationError for a council that is itself only planned."""
+    already, it gets the new day. Raises ValidationError if `why_not_planned` says so."""
     _lock(authority)
-    if LocalAuthority.objects.only_planned().filter(pk=authority.pk).exists():
-        raise ValidationError(f"{authority} is only planned so far, so it can’t be reorganised yet.")
+    if refusal := why_not_planned(authority):
+        raise ValidationError(refusal)
     refuse_day(takes_effect_on)
     found = Reorganisation.objects.of_authority(authority).open().first()
     if not found:
@@ -57,6 +57,15 @@ def plan(authority, *, takes_effect_on, by):
         _record(f"moved the reorganisation to {dates.day(takes_effect_on)}", found, by=by)
         _ask_again(found, by=by)
     return found
+
+
+def why_not_planned(authority):
+    """Why `authority` can have no plan; empty if it can. A plan of its own would keep the officers of a new council in
+    post when the plan that made it is withdrawn."""
+    others = Reorganisation.objects.open().exclude(authority=authority)
+    if LocalAuthority.objects.only_planned().filter(pk=authority.pk, parts__reorganisation__in=others).exists():
+        return f"{authority} is only planned so far. It can be reorganised once it has taken over its schools."
+    return ""
 
 
 def refuse_day(day):
