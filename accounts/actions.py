@@ -20,7 +20,7 @@ from outbox.models import Email, label_of
 from outbox.texts import actions as texts
 
 TOKEN_BYTES = 32
-RECENTLY = timedelta(days=28)
+HISTORY_AFTER_RESET = timedelta(days=28)
 """How far back the owner of an account that was reset reads what was done with it."""
 NO_LONGER_OPEN = "This invitation can no longer be used."
 ALREADY_JOINED = "This person has already joined."
@@ -108,13 +108,13 @@ def accept(invitation, *, name, password):
 def correct_address(user, email):
     """Give `user` another email address that support was told. They are signed out everywhere, and invitations sent to
     the earlier one stop working."""
-    user = _locked(user.pk)
+    user, email = _locked(user.pk), User.objects.normalize_email(email)
     Email.objects.filter(address=user.email, recipient=None).withdraw()
-    if User.objects.normalize_email(email) != user.email:
-        give_up_address(user, user.email, new=User.objects.normalize_email(email))
+    if email != user.email:
+        give_up_address(user, user.email, new=email)
         if not user.has_joined:
             _withdraw_invitations(user)  # or their reminders would bring a new link to whatever address support typed
-    user.email, user.email_changed_at = User.objects.normalize_email(email), timezone.now()
+    user.email, user.email_changed_at = email, timezone.now()
     user.save(update_fields=["email", "email_changed_at"])
     user.emailaddress_set.all().delete()
     if user.has_joined:
@@ -143,9 +143,9 @@ def give_up_address(user, address, *, new, session_key=None):
     Their sessions end, except the one with `session_key`. If such an account was their only second factor, their
     password stops working, or whoever stole it could set up another. Returns whether it does: that ends every session.
     """
-    addresses = {"earlier": address.lower(), "to": new.lower()}
-    moved = [each for each in organisations.accounts_of(user) if organisations.has_moved(each, **addresses)]
-    accounts = [each for each in user.socialaccount_set.all() if each not in moved]
+    connected = organisations.accounts_of(user)
+    kept = [each for each in connected if organisations.has_address(each, new, instead_of=address)]
+    accounts = [each for each in user.socialaccount_set.all() if each not in kept]
     if not accounts:
         return False
     was_protected = user.has_usable_password() and organisations.has_second_factor(user)
@@ -207,12 +207,12 @@ def reset(user):
         user.own_calendar.delete()
     texts.stop(by=user)
     outbox.choose_summary(user.pk, is_wanted=True)
-    since = user.reset_at - RECENTLY
+    since = user.reset_at - HISTORY_AFTER_RESET
     outbox.send(
         "accounts/emails/reset",
         to=[user],
         about=user,
-        days=RECENTLY.days,
+        days=HISTORY_AFTER_RESET.days,
         done=user.history.filter(at__gt=since).select_related("group", "school").order_by("-pk"),
         done_as_support=user.logentry_set.filter(action_time__gt=since),
     )

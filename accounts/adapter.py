@@ -55,7 +55,7 @@ def _why_not_connected(user, sociallogin):
     name = organisations.name_of_provider(sociallogin.account)
     if not organisations.may_vouch_for(user.email, sociallogin):
         return f"You sign in here as {user.email}, which isn’t an address of {name}."
-    if not organisations.is_own_account(sociallogin):
+    if not organisations.belongs_to_organisation(sociallogin):
         return f"Choose your work account with {name}. If that is the one you chose, tell support."
     return ""
 

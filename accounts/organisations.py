@@ -29,7 +29,7 @@ def address_of(sociallogin):
     return claims.get("email", "") if is_vouched_for and not is_private else ""
 
 
-def is_own_account(sociallogin):
+def belongs_to_organisation(sociallogin):
     """Whether the account has an address of the organisation's own. Its provider may sign in anyone, as Google does."""
     address = address_of(sociallogin)
     return bool(address) and may_vouch_for(address, sociallogin)
@@ -59,11 +59,11 @@ def is_first_account_of(user, sociallogin):
     )
 
 
-def has_moved(account, *, earlier, to):
-    """Whether the organisation vouches that `account` has the address `to` already, and it no longer has the `earlier`
-    one."""
+def has_address(account, address, *, instead_of):
+    """Whether the organisation vouches that `account` has `address`, and no longer knows it by the other one."""
     login = SocialLogin(account=account)
-    return is_own_account(login) and address_of(login).lower() == to and earlier not in addresses_at(account)
+    has_it = belongs_to_organisation(login) and address_of(login).lower() == address.lower()
+    return has_it and instead_of.lower() not in addresses_at(account)
 
 
 def accounts_of(user):

@@ -35,7 +35,8 @@ def _posts(user):
 
 
 def _invitations(user):
-    """Groups that the person's schools are invited to join."""
+    """Groups that the person's schools are invited to join. Invitations to stay come first: they can be due sooner than
+    they expire."""
     invitations = SchoolInvitation.objects.waiting_for(user).with_staying().select_related("group", "school")
     invitations = invitations.only("starts_on", "expires_on", "group__name", *school_names("school"))
     for invitation in invitations.order_by("-is_to_stay", "expires_on", "pk")[:AT_MOST]:

@@ -83,7 +83,6 @@ def _member(user, areas):
         "has_more_groups": len(groups) > GROUPS,
         "reads_accounts": not groups and roles_for(user, {Role.AUDITOR}).anywhere({Role.AUDITOR}),
         "reads_papers": not groups and roles_for(user, {Role.READER}).anywhere({Role.READER}),
-        "last_grants": user.grants_received.last_to_end(),
         "schools": members.schools_of(user),
         "boards": Post.objects.as_governor(user) if is_governor else [],
         "areas": areas,

@@ -16,9 +16,8 @@ from accounts import actions
 from accounts.models import User
 from clusters.people import actions as people
 from clusters.permissions.table import Job
-from meetings import actions as meetings
 from meetings.answers.links import answer_link, owner_of_reply_address, reply_address
-from meetings.models import CalendarAddress, Meeting, OwnCalendar
+from meetings.models import CalendarAddress, OwnCalendar
 from meetings.tasks import invite_newcomers
 from outbox.delivery import deliver
 from outbox.models import Email, Mobile, Unsubscribed
@@ -27,11 +26,13 @@ from tests import factories
 from tests.accounts.test_organisations import VOUCHED_FOR, connect
 from tests.accounts.test_signing_in import code_in_the_email
 from tests.pages import words
+from tests.test_a_new_address import meeting
 from tests.together import at_once, overlapping
 from tests.training.events.typed import publish
 from training.feedback.links import link_to_answer
 from training.tickets import actions as tickets
 
+__all__ = ["meeting"]
 pytestmark = pytest.mark.usefixtures("no_earlier_attempts")
 THIEFS = "crooked walnut ferry 27"
 
@@ -53,14 +54,6 @@ def support_resets(db, sign_in):
         return page
 
     return choose
-
-
-@pytest.fixture
-def meeting(cast):
-    starts_at = timezone.now() + timedelta(days=30)
-    times = {"starts_at": starts_at, "ends_at": starts_at + timedelta(hours=2)}
-    heads = Meeting(group=cast.cluster, title="Heads", host_school=cast.brook_lane, **times)
-    return meetings.schedule(heads, by=cast.organiser)
 
 
 def test_nothing_that_the_thief_set_up_is_left(head, support_resets, sign_in):
@@ -196,8 +189,8 @@ def test_an_account_is_not_connected_if_support_reset_ours_while_the_organisatio
     connect(client, head)
 
     head.refresh_from_db()
-    assert not (head.has_usable_password())
-    assert not (head.socialaccount_set.exists())
+    assert not head.has_usable_password()
+    assert not head.socialaccount_set.exists()
 
 
 def test_whoever_sent_an_email_that_failed_reads_why_it_cannot_be_sent_again(cast, meeting, support_resets, sign_in):

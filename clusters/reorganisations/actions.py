@@ -40,9 +40,9 @@ HAS_CHANGED = (
 @transaction.atomic
 def plan(authority, *, takes_effect_on, by):
     """Begin a plan for `authority`, which keeps everything until the plan names others; return it. Where there is one
-    already, it gets the new day. Raises ValidationError if `why_not_planned` says so."""
+    already, it gets the new day. Raises ValidationError if `why_not_reorganised` says so."""
     _lock(authority)
-    if refusal := why_not_planned(authority):
+    if refusal := why_not_reorganised(authority):
         raise ValidationError(refusal)
     refuse_day(takes_effect_on)
     found = Reorganisation.objects.of_authority(authority).open().first()
@@ -59,7 +59,7 @@ def plan(authority, *, takes_effect_on, by):
     return found
 
 
-def why_not_planned(authority):
+def why_not_reorganised(authority):
     """Why `authority` can have no plan; empty if it can. A plan of its own would keep the officers of a new council in
     post when the plan that made it is withdrawn."""
     others = Reorganisation.objects.open().exclude(authority=authority)

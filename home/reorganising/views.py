@@ -43,7 +43,7 @@ def reorganise(request, authority):
             "Every council checks the plan and agrees before anything moves",
             "People at schools and in groups keep their roles, their pages and their links",
         ],
-        refusal=actions.why_not_planned(authority),
+        refusal=actions.why_not_reorganised(authority),
         button="Continue",
         done="",
         back=authority,

@@ -96,12 +96,9 @@ def test_the_page_warns_that_an_academy_no_longer_takes_its_place(cast, sign_in)
 
 
 def test_an_invitation_to_stay_asks_for_an_answer_before_the_school_leaves(cast, sign_in, emails_to, news_to):
-    membership = cast.partnership.memberships.get(school=cast.moss_bank)
-    actions.take_out(membership, ends_on=in_days(3), by=cast.lead)
-    actions.keep_in(membership, by=cast.lead)
-    head = sign_in(cast.member)
+    invitation, head = invited_to_stay(cast, cast.moss_bank), sign_in(cast.member)
 
-    form = head.get(SchoolInvitation.objects.get().get_absolute_url())
+    form = head.get(invitation.get_absolute_url())
 
     assert "Please answer by Wednesday 25 November" in text_of(emails_to(cast.member)[-1].body)
     assert "You can answer until Wednesday 25 November" in words(form)
@@ -120,9 +117,9 @@ def test_nobody_reads_that_it_stays_once_it_leaves_on_another_day(cast, news_to)
     assert "is staying" not in str(news_to(cast.organiser))
 
 
-def invited_to_stay(cast, school, *, days=3):
+def invited_to_stay(cast, school):
     membership = cast.partnership.memberships.get(school=school)
-    actions.take_out(membership, ends_on=in_days(days), by=cast.lead)
+    actions.take_out(membership, ends_on=in_days(3), by=cast.lead)
     actions.keep_in(membership, by=cast.lead)
     return SchoolInvitation.objects.get(school=school)
 
