@@ -112,8 +112,7 @@ def correct_address(user, email):
     Email.objects.filter(address=user.email, recipient=None).withdraw()
     if email != user.email:
         give_up_address(user, user.email, new=email)
-        if not user.has_joined:
-            _withdraw_invitations(user)  # or their reminders would bring a new link to whatever address support typed
+        _withdraw_invitations(user)  # or their reminders would bring a new link to whatever address support typed
     user.email, user.email_changed_at = email, timezone.now()
     user.save(update_fields=["email", "email_changed_at"])
     user.emailaddress_set.all().delete()
@@ -198,6 +197,7 @@ def reset(user):
     """Give `user` back an account that someone else has used, and reopen it if it was closed meanwhile. The ways in
     that this person may have set up or copied stop working. What they did in groups stays: the owner gets a list."""
     user = _locked(user.pk)
+    had_password = user.has_usable_password()
     user.set_unusable_password()
     user.is_active, user.reset_at = True, timezone.now()
     user.save(update_fields=["password", "is_active", "reset_at"])
@@ -212,6 +212,7 @@ def reset(user):
         "accounts/emails/reset",
         to=[user],
         about=user,
+        may_repeat=had_password,
         days=HISTORY_AFTER_RESET.days,
         done=user.history.filter(at__gt=since).select_related("group", "school").order_by("-pk"),
         done_as_support=user.logentry_set.filter(action_time__gt=since),
@@ -225,7 +226,9 @@ def sign_out_everywhere(user, *, but=None):
 
 
 def _withdraw_invitations(user):
-    user.invitations.filter(accepted_at=None, withdrawn_at=None).update(withdrawn_at=timezone.now())
+    """Once someone has joined, no link of theirs works anyway, and they are still reminded of the roles on offer."""
+    if not user.has_joined:
+        user.invitations.filter(withdrawn_at=None).update(withdrawn_at=timezone.now())
 
 
 def _open_invitation(user, *, purpose, about, until, by):

@@ -96,9 +96,13 @@ class AccountAdapter(DefaultAccountAdapter):
 
     def set_password(self, user, password):
         """Save only the password, and not if support has reset the account meanwhile. allauth would save all of `user`
-        as it was read, and so reopen an account that has just been closed."""
+        as it was read, and so reopen an account that has just been closed. Of two new passwords at the same moment, one
+        that comes by the link in an email wins: the other may be a thief's."""
+        unchanged = User.objects.filter(pk=user.pk, reset_at=user.reset_at)
+        if self.request.resolver_match.url_name != "account_reset_password_from_key":
+            unchanged = unchanged.filter(password=user.password)
         user.set_password(password)
-        User.objects.filter(pk=user.pk, reset_at=user.reset_at).update(password=user.password)
+        unchanged.update(password=user.password)
 
     def get_password_change_redirect_url(self, request):
         """The account's page, which says what was done; allauth would show the empty form again."""

@@ -21,6 +21,11 @@ class UserForm(SharedForm, forms.ModelForm):
 
     opened = forms.CharField(required=False, widget=forms.HiddenInput)  # the admin shows only declared fields
 
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        if "name" in self.fields:  # not for support staff who may only look
+            self.fields["name"].required = self.instance.has_joined
+
     def full_clean(self):
         """The admin can't ask which of two values to keep, so such a page is refused until it is opened again."""
         sent = self.data
@@ -90,14 +95,14 @@ class UserAdmin(SupportAdmin):
         if "email" in form.changed_data:
             actions.correct_address(obj, obj.email)
             obj.refresh_from_db(fields=["email_changed_at", "password"])
-            if not obj.has_joined:
-                advice = "Nothing goes to the new address until whoever invited them presses “Invite again”. Ask them."
-                self.message_user(request, advice, messages.WARNING)
-            else:
+            if obj.has_joined:
                 earlier = form.initial["email"]
                 said = {"from_email": earlier, "to_email": obj.email, "name": obj.name}
                 get_adapter(request).send_notification_mail("account/email/email_corrected", obj, said, email=earlier)
                 self._warn_of_invitations(request, obj, earlier)
+            elif not obj.email.endswith(".invalid"):
+                advice = "Nothing goes to the new address until whoever invited them presses “Invite again”. Ask them."
+                self.message_user(request, advice, messages.WARNING)
         super().save_model(request, obj, form, change)
 
     def _warn_of_invitations(self, request, user, earlier):
@@ -130,7 +135,7 @@ class UserAdmin(SupportAdmin):
     @admin.action(description="Open the accounts again", permissions=["change"])
     def reopen_accounts(self, request, chosen):
         """Reopen each chosen account that was closed, unless its person was erased."""
-        for user in chosen.who_joined_once().exclude(email__endswith=ERASED):
+        for user in self._with_accounts(request, chosen):
             actions.reopen_account(user)
             self.log_change(request, user, "Opened the account again")
             self.message_user(request, f"The account of {user} is open.")
@@ -155,11 +160,20 @@ class UserAdmin(SupportAdmin):
     @admin.action(description="Reset the accounts (used by someone else)", permissions=["change"])
     def reset_accounts(self, request, chosen):
         """Reset each chosen account, unless its person was erased."""
-        for user in chosen.who_joined_once().exclude(email__endswith=ERASED):
+        for user in self._with_accounts(request, chosen):
             actions.reset(user)
             self.log_change(request, user, "Reset the account")
             done = f"{user} can now only sign in with the address {user.email}."
             self.message_user(request, f"{done} If that isn’t theirs, correct it and do this again.")
+
+    def _with_accounts(self, request, chosen):
+        """Those of `chosen` who joined and weren't erased. Support reads why nothing is done for the others."""
+        users = list(chosen.who_joined_once().exclude(email__endswith=ERASED))
+        for user in chosen:
+            if user not in users:
+                why = "was erased" if user.email.endswith(ERASED) else "hasn’t joined, and can only be invited again"
+                self.message_user(request, f"Nothing was changed: {user} {why}.", messages.WARNING)
+        return users
 
 
 @admin.register(Invitation)

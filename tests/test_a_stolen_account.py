@@ -14,6 +14,7 @@ from django.utils import timezone
 
 from accounts import actions
 from accounts.models import User
+from clusters.models import Post
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from meetings.answers.links import answer_link, owner_of_reply_address, reply_address
@@ -136,9 +137,34 @@ def test_an_email_that_was_waiting_has_no_link_that_no_longer_works(cast, meetin
 def test_someone_who_never_joined_does_not_get_an_account_by_it(db, support_resets):
     invited, _ = actions.invite("new@brooklane.example", "New teacher", purpose="teacher", by=None)
 
-    support_resets(invited)
+    assert "New teacher hasn’t joined, and can only be invited again" in words(support_resets(invited))
 
     assert not User.objects.get(pk=invited.pk).is_active
+
+
+def test_the_owner_hears_of_each_reset_that_takes_a_password(head, support_resets, emails_to):
+    support_resets(head)
+    support_resets(head)
+    assert len(emails_to(head)) == 1
+    head.set_password(factories.PASSWORD)
+    head.save()
+
+    support_resets(head)
+
+    assert len(emails_to(head)) == 2
+
+
+def test_someone_who_has_joined_is_still_reminded_of_a_role(cast, support_resets, time_machine):
+    post = people.offer(cast.moss_bank, job=Job.TEACHER, email="al@mossbank.example", name="Al", by=cast.member)
+    time_machine.move_to(timezone.now() + timedelta(days=15))  # the link in that email has expired
+    actions.invite(post.user.email, "Al", purpose="clerk", by=None)
+    al = actions.accept(post.user.invitations.open().get(), name="Al", password=factories.PASSWORD)
+
+    actions.close_account(al, by=None)
+    actions.correct_address(al, "al.early@mossbank.example")
+    support_resets(al)
+
+    assert post in Post.objects.to_remind()
 
 
 def test_support_staff_read_what_was_done_in_the_admin(head, support_resets, sign_in, emails_to):
@@ -170,6 +196,26 @@ def test_a_new_password_at_the_same_moment_does_not_outlast_the_reset(client, he
     head.refresh_from_db()
     assert head.reset_at
     assert not head.has_usable_password()
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.usefixtures("emails_go_out_at_once")
+@pytest.mark.parametrize("order", [1, -1], ids=["owner first", "thief first"])
+def test_a_new_password_by_email_wins_over_another_at_the_same_moment(head, order):
+    thief, owner, owners = Client(), Client(), "purple otter lantern 91"
+    thief.post("/account/login/", {"login": head.email, "password": factories.PASSWORD})
+    owner.post(reverse("account_reset_password"), {"email": head.email})
+    page = owner.get(re.search(r"/account/password/reset/key/[^\s/]+/", mail.outbox[-1].body)[0])["Location"]
+    typed = {"oldpassword": factories.PASSWORD, "password1": THIEFS, "password2": THIEFS}
+    presses = [
+        lambda: owner.post(page, {"password1": owners, "password2": owners}),
+        lambda: thief.post("/account/password/change/", typed),
+    ]
+
+    overlapping(*presses[::order])
+
+    assert User.objects.get(pk=head.pk).check_password(owners)
+    assert thief.get("/account/settings/").status_code == 302
 
 
 @pytest.mark.django_db(transaction=True)

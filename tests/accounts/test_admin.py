@@ -356,3 +356,20 @@ def test_an_invitation_goes_to_a_corrected_address_only_when_it_is_sent_again(ca
 
     people.resend(post, by=cast.officer)
     assert Email.objects.filter(address="other@private.example").exists()
+
+
+@pytest.mark.parametrize(("email", "is_advised"), [("ann@mossbank.example", True), ("gone@mossbank.invalid", False)])
+def test_support_changes_the_address_of_someone_who_has_no_name_yet(sign_in, support, email, is_advised):
+    for name in "Ann Tate", "Bo Tate":
+        invited, _ = actions.invite("head@mossbank.example", name, purpose="head teacher", by=None)
+
+    saved = sign_in(support).post(page_of(invited), {"email": email, "name": ""}, follow=True)
+
+    assert User.objects.get(pk=invited.pk).email == email
+    assert ("Invite again" in saved.text) == is_advised
+
+
+def test_support_who_may_only_look_sees_the_person(sign_in, support, head):
+    support.user_permissions.set(Permission.objects.filter(codename="view_user"))
+
+    assert head.name in sign_in(support).get(page_of(head)).text

@@ -73,7 +73,8 @@ def test_a_reader_whose_access_has_run_out_reads_why_their_home_page_is_empty(ca
 
     now.move_to(in_days(2))
 
-    assert has_ended in words(sign_in(auditor).get("/"))
+    said = words(sign_in(auditor).get("/"))
+    assert (has_ended in said, "not in a group yet" in said) == (True, False)
     assert queries(sign_in(auditor), "/") <= 12
 
 
