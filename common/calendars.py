@@ -14,6 +14,8 @@ from common.links import mailbox
 PRODUCT = "-//School clusters portal//EN"
 # How often a calendar program is asked to look again. Google and Microsoft take their own time.
 REFRESH = "PT1H"
+# No calendar file may hold these. Text that was copied from a PDF sometimes does.
+CONTROL_CHARACTERS = re.compile(r"[\x00-\x08\x0a-\x1f\x7f]")
 
 
 def event(row, *, group, summary, location="", description="", url="", sequence=None, status="CONFIRMED", is_busy=True):
@@ -102,7 +104,7 @@ def _file(method, events, properties=None, *, alarm=()):
 
 
 def _lines(properties):
-    return [_folded(name + value) for name, value in properties.items() if value != ":"]
+    return [_folded(CONTROL_CHARACTERS.sub("", name + value)) for name, value in properties.items() if value != ":"]
 
 
 def _folded(line):

@@ -131,7 +131,7 @@ def words_of(page):
         "group": str(page["group"]),
         "schools": in_number(page["schools"]) + ("" if page["is_over"] else ". The year so far"),
         "figures": [[str(number), what] for number, what in page["figures"]],
-        "priorities": [[str(priority), impact or priority.reason] for priority, impact in page["priorities"]],
+        "priorities": [[str(priority), priority.reason, impact] for priority, impact in page["priorities"]],
         "decided": page["decided"],
         "decisions": [f"{decision} ({dates.near_day(decision.meeting.starts_at)})" for decision in page["decisions"]],
         "stories": [str(story) for story in page["stories"]],

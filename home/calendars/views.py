@@ -5,6 +5,7 @@ import hashlib
 
 from django.conf import settings
 from django.http import HttpResponse, HttpResponseNotFound
+from django.utils import timezone
 from django.utils.cache import get_conditional_response
 from django.views.decorators.http import require_safe
 
@@ -29,7 +30,8 @@ def feed(request, token):
     meetings = Meeting.objects.concerning(address.user).for_calendars()
     others = list(events_of(address.user)) if address.is_shared else []
     others += training.events_of(address.user) if address.has_places else []
-    etag = f'"{meetings.fingerprint()}{_fingerprint(others)}"'
+    # With the day, for a change that goes unnoticed otherwise, such as a name that was erased from an agenda.
+    etag = f'"{timezone.localdate()}{meetings.fingerprint()}{_fingerprint(others)}"'
     response = get_conditional_response(request, etag=etag)
     if response is None:
         # Meetings that they may only read don't make them busy.

@@ -54,7 +54,7 @@ def _with_papers(meeting, items, contents):
     counted = separate.call(_count_pages, list(contents.values()), **LIMITS)
     lengths = {paper: pages for paper, pages in zip(contents, counted, strict=True) if pages}
     for paper in contents.keys() - lengths.keys():
-        logger.warning("Paper %s can't be read or has too many pages for a pack.", paper.pk)
+        logger.warning("Paper %s can't be read, hides layers or has too many pages for a pack.", paper.pk)
     first = len(PdfReader(io.BytesIO(_agenda(meeting, items, dict.fromkeys(lengths, 1)))).pages) + 1
     begins = {}
     for paper, pages in lengths.items():
@@ -65,15 +65,23 @@ def _with_papers(meeting, items, contents):
 
 
 def _count_pages(contents):
-    """How many pages each PDF adds to the pack: 0 if it can't be read, or doesn't fit."""
+    """How many pages each PDF adds to the pack: 0 if it can't be read, has hidden layers, or doesn't fit."""
     counted = [0] * len(contents)
     for number, content in enumerate(contents):
         with suppress(Exception):  # whatever is wrong with one file must not keep people from the others
             reader = _read(content, number)
-            if sum(counted) + len(reader.pages) <= MOST_PAGES:
+            if sum(counted) + len(reader.pages) <= MOST_PAGES and not _hides_layers(reader):
                 PdfWriter().append(reader)
                 counted[number] = len(reader.pages)
     return counted
+
+
+def _hides_layers(reader):
+    """A pack would show them: which layers are off isn't copied with the pages."""
+    with suppress(KeyError):
+        at_first = reader.root_object["/OCProperties"]["/D"]
+        return at_first.get("/BaseState") == "/OFF" or len(at_first["/OFF"]) > 0
+    return False
 
 
 def _read(content, number):
@@ -106,7 +114,7 @@ def _agenda(meeting, items, begins):
         "meetings/agenda/pack.typ",
         title=meeting.title,
         group=str(meeting.group),
-        facts=[(fact.label, fact.value) for fact in facts(meeting)],
+        facts=_facts(meeting),
         items=[
             {
                 "text": item.text,
@@ -121,3 +129,8 @@ def _agenda(meeting, items, begins):
             for item in items
         ],
     )
+
+
+def _facts(meeting):
+    shown = [(fact.label, fact.value) for fact in facts(meeting, but=[] if meeting.may_be_joined else ["join_link"])]
+    return [("Cancelled", meeting.cancel_reason), *shown] if meeting.cancelled_at else shown

@@ -12,7 +12,7 @@ def words(*, meeting, minutes, parts, came, apologies, missed, confidential, cor
         "facts": _facts(meeting, minutes, came, apologies, missed),
         "parts": [_part(number, part) for number, part in enumerate(parts, start=1)],
         "confidential": [{"title": part.title, "text": part.text} for part in confidential],
-        "corrections": [f"{dates.short_day(each.accepted_at)}: {each.text}" for each in corrections],
+        "corrections": [_correction(each) for each in corrections],
     }
 
 
@@ -43,4 +43,12 @@ def _part(number, part):
         "views": [{"text": view.text, "by": f"{view.given_by}, {view.school.short_name}"} for view in part.views],
         "decisions": [f"{decision}\n{decision.objected}".strip() for decision in part.decisions],
         "actions": [each.in_minutes for each in part.followups],
+    }
+
+
+def _correction(correction):
+    return {
+        "text": f"{dates.short_day(correction.accepted_at)}: {correction.text}",
+        "by": str(correction.made_by),
+        "reply": correction.reply,
     }

@@ -9,7 +9,9 @@
 
 #if data.priorities.len() > 0 [
   = What we set out to do
-  #for (name, impact) in data.priorities { par[*#name#if not name.ends-with(regex("[.?!]")) [.]* #impact] }
+  #for (name, reason, impact) in data.priorities {
+    par[*#name#if not name.ends-with(regex("[.?!]")) [.]* #reason #if impact != "" [\ #impact]]
+  }
   #small("Our work is one of many things that contributed to these results.")
 ]
 

@@ -1,10 +1,13 @@
 """A group's year on two pages, from its own records."""
 
+import io
+import re
 from datetime import timedelta
 
 import pytest
 from django.urls import reverse
 from django.utils import timezone
+from pypdf import PdfReader
 
 from common.school_days import year_of
 from home.report import page_of
@@ -94,9 +97,16 @@ def test_last_year_stays_as_it_was(cast, sign_in, page, met):
 
 
 def test_it_is_a_pdf_too(cast, sign_in, met):
+    measure = Measure.objects.create(group=cast.cluster, title="Absence", source="Registers")
+    measure.comparators.create(name="Ours", is_ours=True).figures.create(year=year_of(), value=17)
+    for title, measured_by in ("Attendance", measure), ("Reading", None):
+        said = {"title": title, "reason": f"{title} fell.", "year": year_of()}
+        Priority.objects.create(group=cast.cluster, measure=measured_by, **said)
+
     answer = sign_in(cast.member).get(reverse("report_pdf", args=[cast.cluster.slug]))
 
-    assert answer.content.startswith(b"%PDF-")
+    printed = PdfReader(io.BytesIO(answer.content)).pages[0].extract_text()
+    assert re.search(r"Attendance fell\.\s+Absence.*17.*Reading fell", printed, re.DOTALL)
 
 
 @pytest.mark.parametrize("rows", [1, 5])

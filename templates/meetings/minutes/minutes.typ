@@ -15,7 +15,10 @@
 
 #if data.corrections.len() > 0 [
   = Corrections
-  #for correction in data.corrections { par(correction) }
+  #for correction in data.corrections {
+    par[#correction.text #small(correction.by)]
+    if correction.reply != "" { par[*Reply.* #correction.reply] }
+  }
 ]
 
 #if data.confidential.len() > 0 [

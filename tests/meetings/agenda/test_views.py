@@ -34,6 +34,10 @@ def pdf_of(*paragraphs):
     return pdf.draw("meetings/agenda/pack.typ", title="Paper", facts=[], items=items)
 
 
+def pack_for(client, meeting):
+    return PdfReader(io.BytesIO(b"".join(client.get(page("pack", meeting)).streaming_content)))
+
+
 def test_a_member_suggests_an_item_with_a_paper_and_an_organiser_accepts_it(cast, sign_in, meeting):
     typed = {"text": "Buses", "detail": "To decide: who pays", "minutes": "20"}
 
@@ -129,7 +133,7 @@ def test_what_is_only_suggested_is_in_no_email_calendar_or_pack(cast, client, si
     remind_schools(meeting, by=cast.organiser)
 
     member = sign_in(cast.member)
-    pack = PdfReader(io.BytesIO(b"".join(member.get(page("pack", meeting)).streaming_content)))
+    pack = pack_for(member, meeting)
 
     said = [
         emails_to(cast.member)[-1].body,
@@ -221,7 +225,7 @@ def test_a_paper_with_more_pages_than_anyone_reads_is_only_named_in_the_pack(cas
     paper = pdf_with(b"<</Type /Catalog /Pages 2 0 R>>", pages, b"<</Type /Page /MediaBox [0 0 9 9]>>")
     factories.paper(meeting.agenda.first(), "Long.pdf", paper)
 
-    pack = PdfReader(io.BytesIO(b"".join(sign_in(cast.member).get(page("pack", meeting)).streaming_content)))
+    pack = pack_for(sign_in(cast.member), meeting)
 
     assert len(pack.pages) == 1
     assert "Long PDF file" in pack.pages[0].extract_text()
@@ -233,7 +237,7 @@ def test_a_small_paper_that_would_make_an_enormous_pack_is_only_named(cast, sign
     paper = pdf_with(b"<</Type /Catalog /Pages 2 0 R>>", pages, *[b"<</Type /Page /MediaBox [0 0 9 9]>>"] * 1500)
     factories.paper(meeting.agenda.first(), "Small.pdf", paper)
 
-    pack = PdfReader(io.BytesIO(b"".join(sign_in(cast.member).get(page("pack", meeting)).streaming_content)))
+    pack = pack_for(sign_in(cast.member), meeting)
 
     assert "Small PDF file" in pack.pages[0].extract_text()
 
@@ -345,7 +349,7 @@ def test_two_copies_of_one_form_keep_their_own_answers_in_the_pack(cast, sign_in
         )
         factories.paper(meeting.agenda.first(), f"Bid {amount.decode()}.pdf", form)
 
-    pack = PdfReader(io.BytesIO(b"".join(sign_in(cast.member).get(page("pack", meeting)).streaming_content)))
+    pack = pack_for(sign_in(cast.member), meeting)
 
     assert pack.get_form_text_fields(full_qualified_name=True) == {"paper0.Amount": "500", "paper1.Amount": "9000"}
 
@@ -384,6 +388,31 @@ def test_a_paper_with_a_broken_form_is_still_in_the_pack(cast, sign_in, meeting)
     )
     factories.paper(meeting.agenda.first(), "Bid.pdf", form)
 
-    pack = PdfReader(io.BytesIO(b"".join(sign_in(cast.member).get(page("pack", meeting)).streaming_content)))
+    pack = pack_for(sign_in(cast.member), meeting)
 
     assert len(pack.pages) == 2
+
+
+@pytest.mark.parametrize(
+    ("layers", "pages"), [(b"/OFF [4 0 R]", 1), (b"/BaseState /OFF", 1), (b"/OFF []", 2), (b"", 2)]
+)
+def test_a_paper_with_hidden_layers_is_only_named_in_the_pack(cast, sign_in, meeting, layers, pages):
+    plan = pdf_with(
+        b"<</Type /Catalog /Pages 2 0 R /OCProperties <</OCGs [4 0 R] /D <<%s>>>>>>" % layers,
+        b"<</Type /Pages /Count 1 /Kids [3 0 R]>>",
+        b"<</Type /Page /Parent 2 0 R /MediaBox [0 0 99 99]>>",
+        b"<</Type /OCG /Name (Notes)>>",
+    )
+    factories.paper(meeting.agenda.first(), "Plan.pdf", plan)
+
+    assert len(pack_for(sign_in(cast.member), meeting).pages) == pages
+
+
+def test_the_pack_of_a_cancelled_meeting_says_so_and_has_no_link_to_join(cast, sign_in, draft):
+    meeting = meetings_actions.schedule(draft(join_link="https://meet.example/1"), agenda=["Buses"], by=cast.organiser)
+    assert "meet.example" in pack_for(sign_in(cast.member), meeting).pages[0].extract_text()
+
+    meetings_actions.cancel(meeting, reason="Snow", by=cast.organiser)
+
+    said = " ".join(pack_for(sign_in(cast.member), meeting).pages[0].extract_text().split())
+    assert ("Cancelled Snow" in said, "meet.example" in said) == (True, False)

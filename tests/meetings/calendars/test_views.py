@@ -1,16 +1,18 @@
 """Meetings in people's own calendars."""
 
 import re
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 
 import icalendar
 import pytest
 from django.urls import reverse
 
 from common.links import absolute
+from home.personal_data.actions import erase
 from meetings import actions
 from meetings.agenda import actions as agenda
 from meetings.models import AgendaItem, CalendarAddress
+from tests import factories
 from tests.pages import text
 
 
@@ -75,6 +77,26 @@ def test_a_feed_that_has_not_changed_is_not_sent_again(cast, client, meeting, no
     now.shift(60)
     agenda.add(AgendaItem(meeting=meeting, text="Uniforms"), by=cast.organiser)
     assert b"Uniforms" in client.get(address, headers={"If-None-Match": changed["ETag"]}).content
+
+
+def test_a_name_that_was_erased_leaves_calendars_the_next_day(cast, client, meeting, now):
+    ruth, address = factories.person(name="Ruth Okafor"), feed_of(cast.member)
+    agenda.add(AgendaItem(meeting=meeting, text="Farewell to Ruth Okafor"), by=cast.organiser)
+    etag = client.get(address)["ETag"]
+    erase(ruth)
+
+    now.shift(timedelta(days=1))
+
+    (event,) = events(client.get(address, headers={"If-None-Match": etag}))
+    assert "Farewell to Someone who has left" in event["DESCRIPTION"]
+
+
+def test_characters_that_no_calendar_file_may_hold_are_left_out(cast, client, meeting):
+    agenda.add(AgendaItem(meeting=meeting, text="Co\x02operation\x1b, copied from a PDF"), by=cast.organiser)
+
+    (event,) = events(client.get(feed_of(cast.member)))
+
+    assert "Cooperation, copied from a PDF" in event["DESCRIPTION"]
 
 
 def test_a_feed_dies_with_the_post_and_the_account(cast, client, meeting):

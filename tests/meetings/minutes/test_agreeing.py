@@ -1,5 +1,6 @@
 """Minutes go out, are corrected, are agreed at the next meeting, and then stay as they are."""
 
+import io
 from datetime import UTC, date, datetime, timedelta
 
 import pytest
@@ -7,6 +8,7 @@ from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.urls import reverse
 from django.utils import timezone
+from pypdf import PdfReader
 
 from clusters.models import Group, HistoryLine
 from documents import actions as documents
@@ -109,6 +111,16 @@ def test_a_correction_is_accepted_or_gets_an_answer(cast, minutes, news_to):
         decline_correction(right, reply="No", by=cast.organiser)
     with pytest.raises(ValidationError, match="Someone else has answered"):
         accept_correction(wrong, by=cast.organiser)
+
+
+def test_the_pdf_has_a_correction_with_its_reply(cast, sign_in, minutes):
+    correction = suggest_correction(minutes, "Tim spoke, and Moss Bank pays nothing.", by=cast.member)
+    accept_correction(correction, reply="It was Tim, but Moss Bank does pay.", by=cast.organiser)
+
+    pdf = sign_in(cast.member).get(reverse("meetings:minutes_pdf", args=[minutes.meeting_id]))
+
+    printed = " ".join(PdfReader(io.BytesIO(pdf.content)).pages[-1].extract_text().split())
+    assert f"pays nothing. {cast.member} Reply. It was Tim, but Moss Bank does pay." in printed
 
 
 def test_they_are_agreed_at_the_next_meeting_once_corrections_are_answered(cast, sign_in, minutes, next_meeting):
