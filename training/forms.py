@@ -28,6 +28,7 @@ from common.forms import (
 from common.hours import HoursMixin, read_hours
 from common.school_days import year_of
 from common.validators import refuse_unlikely
+from ledger.models import HALF_A_YEAR
 from meetings.decisions.forms import DecisionField, ask_which_decision
 from training.models import Course, Session
 
@@ -97,6 +98,19 @@ class CourseForm(forms.ModelForm):
         day = self.cleaned_data["decide_on"]
         if day < timezone.localdate() and day != self.initial.get("decide_on"):
             raise ValidationError("The decision date must be today or in the future")
+        return day
+
+    def clean_free_until(self):
+        """Not in a mistyped year: schools keep a day that they were promised, even once it's corrected."""
+        day, course = self.cleaned_data["free_until"], self.instance
+        if day == self.initial.get("free_until"):
+            return day
+        refuse_unlikely(day)
+        if day < timezone.localdate() - HALF_A_YEAR:
+            raise ValidationError("Check the year: that day is long past")
+        last = course.pk and course.sessions.order_by("ends_at").last()
+        if last and day > timezone.localdate(last.ends_at) + HALF_A_YEAR:
+            raise ValidationError("Check the year: that day is long after the last session")
         return day
 
 

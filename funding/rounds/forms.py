@@ -1,5 +1,7 @@
 """When panels meet."""
 
+from datetime import timedelta
+
 from django import forms
 from django.utils import timezone
 
@@ -38,6 +40,13 @@ class RoundForm(SharedForm, forms.ModelForm):
         if self.instance.pk:
             self.initial["panel_on"] = self.instance.meets_on
         self.fields["meeting"].empty_label = "None in the diary yet"
+
+    def clean_closes_on(self):
+        """Yesterday takes no more requests from now on. An earlier day is more likely a mistake."""
+        day = self.cleaned_data["closes_on"]
+        if day != self.initial.get("closes_on") and day < timezone.localdate() - timedelta(days=1):
+            raise forms.ValidationError("That day has passed. Check the year, or enter yesterday to stop requests now")
+        return day
 
     def clean(self):
         cleaned = super().clean()

@@ -3,6 +3,7 @@
 from django.core.exceptions import PermissionDenied
 from django.http import FileResponse
 from django.shortcuts import get_object_or_404, redirect
+from django.utils import timezone
 from django.utils.text import slugify
 from django.views.decorators.cache import never_cache
 
@@ -147,7 +148,7 @@ def remove_paper(request, paper):
 @requires(Permission.MEETING_VIEW, on=Meeting)
 def pack(request, meeting):
     """The agenda, what schools think, and all papers as one PDF."""
-    name = f"{slugify(meeting.title)}-{meeting.starts_at:%Y-%m-%d}.pdf"
+    name = f"{slugify(meeting.title)}-{timezone.localdate(meeting.starts_at)}.pdf"
     return FileResponse(pack_of(meeting), as_attachment=True, filename=name, content_type="application/pdf")
 
 

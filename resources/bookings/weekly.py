@@ -1,6 +1,6 @@
 """Bookings that repeat every week, except where the time can't be had."""
 
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 
 from django.core.exceptions import ValidationError
 
@@ -28,6 +28,8 @@ def weeks(booking, until):
     for day in days:
         each = _on(day, booking, starts.time(), ends.time())
         why = next((why[day] for why in closed.values() if day in why), "")
+        if not all(dates.instants(day, at.time()) for at in (starts, ends)):
+            why = "the clocks go forward that night"
         found.append((each, why or _why_not(each, taken, last_day)))
     return found
 
@@ -36,7 +38,7 @@ def _on(day, booking, start, end):
     """`booking` on another `day`, at the same time on the clock."""
     fields = ("resource", "school", "group", "decision", "purpose", "booked_by")
     same = {name: getattr(booking, name) for name in fields}
-    starts_at, ends_at = (datetime.combine(day, at, dates.LONDON) for at in (start, end))
+    starts_at, ends_at = (datetime.combine(day, at, dates.LONDON).astimezone(UTC) for at in (start, end))
     each = Booking(**same, starts_at=starts_at, ends_at=ends_at)
     each.copy_terms()
     return each

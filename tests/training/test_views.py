@@ -513,3 +513,12 @@ def test_the_organiser_is_warned_before_a_course_gets_more_places_than_its_sessi
     if is_warned:
         press(client, answer, "save")
         assert fresh(course).maximum == 13
+
+
+@pytest.mark.parametrize("year", [2026, 2027, 2028, 2037])
+def test_the_last_day_to_cancel_for_free_is_not_in_a_mistyped_year(cast, course, sign_in, year):
+    day = date(year, 1, 8)
+
+    sent = submit(sign_in(cast.organiser), "training:change", course.pk, **day_in("free_until", day))
+
+    assert (fresh(course).free_until == day, "Check the year" in words(sent)) == (year == 2027, year != 2027)

@@ -7,6 +7,7 @@ from django.core.exceptions import ValidationError
 
 from clusters.models import School, Succession
 from clusters.successions import actions as successions
+from common.money import pounds
 from meetings.terms.models import ClosedDay
 from outbox.models import Email
 from outbox.rendering import text_of
@@ -329,3 +330,17 @@ def test_a_week_that_was_moved_is_rejected_alone(cast, swimming, sign_in):
 
     assert days(state="asked", school=cast.moss_bank) == ["14 Jan", "11 Feb"]
     assert "If you reject it, you still need to decide on them" in text(asked)
+
+
+def test_weeks_keep_their_real_length_when_the_clocks_change(cast, share, sign_in):
+    hall = share(opens_at=time(0), closes_at=time(23), at_weekends=True)
+    client, typed = sign_in(cast.sbm), {"start": "12:30am", "purpose": "Swimming"}
+
+    spring = send(
+        client, hall.get_absolute_url(), date="2027-03-21", end="1:30am", **typed, **boxes("until", "5 4 2027")
+    )
+    autumn = send(client, hall.get_absolute_url(), date="2027-10-24", end="3am", **typed, **boxes("until", "8 11 2027"))
+
+    assert "the clocks go forward that night" in text(spring)
+    press(client, autumn, "save")
+    assert pounds(sum(each.planned_pence for each in Booking.objects.all())) in text(autumn)
