@@ -117,13 +117,13 @@ def form_page(
         return request.POST.get("shown", page["shown"]) == page["shown"]
 
     def answer():
-        now = second_page() if step == "save" and "shown" in request.POST and not shows else page
-        if now and not was_read(now):
-            raise _PageChanged(now)
         visit = checksum("visit", request.user.pk, page["visit_key"])
         if adds and caches["forms"].get(visit):
             page["visit_key"] = secrets.token_urlsafe()
             raise ValidationError(ALREADY_ADDED.format(adds))
+        now = second_page() if step == "save" and "shown" in request.POST and not shows else page
+        if now and not was_read(now):
+            raise _PageChanged(now)
         result = act(form)
         if adds:
             caches["forms"].set(visit, True, DAY)

@@ -37,7 +37,10 @@ CORRECT_INSTEAD = "If the cost or a share is wrong, whoever added it or manages 
 HAS_CLOSED = "{} has closed, so nobody there is told. Settle any payment or refund with its council or trust."
 ADDED_ONCE = "The portal won’t add it again by itself. If only an amount or a date is wrong, change that instead"
 NOT_AGAIN = "The group is closed, so it can’t be added again"
-HAS_CHANGED = "Someone has just changed this shared invoice. Go back and check it first."
+HAS_CHANGED = "Something about this shared invoice has just changed. Go back and check it first."
+ASKED_OR_CHANGED = (
+    "Since you opened this page, someone has asked the schools or changed the invoice. Check it, then save."
+)
 
 
 @requires(Permission.INVOICE_VIEW, on=SharedInvoice)
@@ -146,7 +149,7 @@ def change(request, invoice):
         lead="Schools that would pay more are asked again. All are if a fund pays more, or your school pays it less."
         if invoice.is_asked
         else "",
-        shows=(str(invoice.is_asked), "The schools have been asked since you opened this page. Check it, then save."),
+        shows=(str(invoice.is_asked and invoice.version), ASKED_OR_CHANGED),  # saving agrees one's own school's share
         refusal=invoice.why_closed,
         done="The change is saved.",
         back=invoice,
@@ -180,7 +183,7 @@ def ask(request, invoice):
     others = asking.to_ask(shares, by=request.user)
     told, not_signed_up = _who_is_told([share for share in others if share.needs_agreement])
     own = [share for share in shares if share not in others and share.needs_agreement]
-    earliest = asking.earliest_answer_day(invoice)
+    earliest, warnings = asking.earliest_answer_day(invoice), source_of(invoice).warnings
 
     def check_day(form):
         day = form.cleaned_data["answer_by"]
@@ -191,7 +194,7 @@ def ask(request, invoice):
         AskForm(request.POST or None, initial={"answer_by": earliest}),
         lambda form: actions.ask(invoice, **form.cleaned_data, by=request.user),
         title=f"Ask the schools to agree {invoice}",
-        warnings=source_of(invoice).warnings,
+        warnings=warnings,
         happens=[
             "Each school agrees its own share, or asks a question about it",
             *(f"By asking, you agree the share of {share.school}: {pounds(cost_of(share))}" for share in own),
@@ -200,7 +203,7 @@ def ask(request, invoice):
             "Until the recharges are issued you can change or withdraw it",
         ],
         told=told,
-        shows=(str(invoice.version), HAS_CHANGED),
+        shows=(checksum(invoice.version, *warnings), HAS_CHANGED),
         refusal=invoice.why_closed or asking.who_cannot_agree(shares),
         check=check_day,
         button="Ask the schools",
@@ -258,6 +261,11 @@ def issue(request, invoice):
     told, _ = _who_is_told(shares, recharges)
     only_credits = recharges and all(each.is_credit for each in recharges)
     news = "about its credit" if only_credits else "what it owes and who to pay"
+    warnings = [
+        *source_of(invoice).warnings,
+        *refusals.unconfirmed_before(invoice, recharges),
+        *refusals.left_before_the_year(invoice, shares),
+    ]
     return form_page(
         request,
         IssueForm(request.POST or None, invoice=invoice),
@@ -265,14 +273,10 @@ def issue(request, invoice):
         title=f"Issue the recharges for {invoice}?",
         lead=lead,
         rows=[(invoice.total_label, invoice.total)] if invoice.total else [],
-        warnings=[
-            *source_of(invoice).warnings,
-            *refusals.unconfirmed_before(invoice, recharges),
-            *refusals.left_before_the_year(invoice, shares),
-        ],
+        warnings=warnings,
         happens=[owes, "After that you can’t change it, only correct it, or cancel and credit it"],
         told=told,
-        shows=(checksum(invoice.version, lead), HAS_CHANGED),
+        shows=(checksum(invoice.version, lead, *warnings), HAS_CHANGED),
         refusal=refusal,
         button="Issue the recharges",
         done=f"The recharges have been issued. We’re telling each school {news}.",

@@ -94,10 +94,6 @@ def write(request, asks):
         schools=[],
         budgets=asks.budget.open_to_requests() if may_copy else [],
         refusal=asks.why_closed,
-        shows=(
-            _checksum(asks),
-            "This request has changed since you opened it. Look at it in another tab before you replace it with this.",
-        ),
         back=_budget_or_home(request.user, asks),
     )
 
@@ -105,6 +101,22 @@ def write(request, asks):
 def _budget_or_home(user, asks):
     """A school that has left the group still sees its own requests, but not the budget."""
     return asks.budget if user.has_perm(Permission.FUNDING_VIEW, asks.budget) else "home"
+
+
+def _shown(request, asks, next_round):
+    """For `shows`: what was saved of the request, and which panel it would go to."""
+    saved = _checksum(asks) if asks.pk else ""
+    if not request.POST.get("shown", "").startswith(saved):
+        warning = (
+            "This request has changed since you opened it. Look at it in another tab before you replace it with this."
+        )
+    elif next_round:
+        warning = (
+            f"The next panel that takes requests is now on {next_round.day_in_words}. Check that this still suits."
+        )
+    else:
+        warning = "The panel takes no more requests, and no other is planned yet. You can still save this for later."
+    return f"{saved} {next_round and next_round.pk}", warning
 
 
 def _checksum(asks):
@@ -119,6 +131,8 @@ def _checksum(asks):
 def _request_page(request, asks, *, lines, initial=None, seen=None, **page):
     """Only "Send" and "Save for later" (?later) save; every other button shows the page again."""
     budget, data = asks.budget, _answered(request.POST) if request.POST else None
+    next_round = asks.round or budget.rounds.open().first()
+    shows = _shown(request, asks, next_round)
     others = members.member_schools(budget.group).other_than(asks.school)
     form = RequestForm(data, instance=asks, others=others, lines=lines, initial=initial)
     is_draft, saves = "later" in request.GET, request.POST.get("step") == "save"
@@ -153,7 +167,8 @@ def _request_page(request, asks, *, lines, initial=None, seen=None, **page):
         formset=form.lines if saves and form.has_lines else None,
         preview=preview,
         budget=budget,
-        next_round=form.instance.round or budget.rounds.open().first(),
+        next_round=next_round,
+        shows=shows,
         **page,
     )
 

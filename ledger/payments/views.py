@@ -29,6 +29,7 @@ def pay(request, recharge):
         title="Record a payment",
         adds="a payment",
         lead=f"{recharge.payer} pays {recharge.payee} for {recharge.invoice}.",
+        rows=[("Still to pay", pounds(recharge.unrecorded_pence))],
         happens=["Someone else must confirm it. Until then it doesn’t count as paid"],
         refusal=actions.why_not_payable(recharge),
         button="Record the payment",

@@ -11,7 +11,8 @@ from ledger import actions
 from ledger.models import Agreement, SharedInvoice
 from ledger.refusals import why_not_issued
 from ledger.shares.table import key_of
-from tests.ledger.pages import page
+from tests import factories
+from tests.ledger.pages import page, share_of
 from tests.pages import press, words
 
 
@@ -97,3 +98,26 @@ def test_a_closed_school_where_nobody_is_left_is_not_offered(seven, sign_in):
         rows.update(ends_on=today)
 
     assert str(school) not in words(sign_in(seven.organiser).get(page("draft", seven.cluster)))
+
+
+def test_nobody_agrees_their_own_share_of_a_total_that_they_have_not_seen(seven, sign_in):
+    head, school, invoice = seven.heads[1], seven.schools[1], seven.asked()
+    factories.post(head, seven.cluster)
+    client, organiser = sign_in(head), sign_in(seven.organiser)
+    looked = press(client, client.get(page("change", invoice)), "look", **{f"figure_{key_of(school)}": "3"})
+    press(organiser, organiser.get(page("change", invoice)), "save", net="12,500", vat="2,500")
+
+    stopped = press(client, looked, "save")
+
+    assert "Your school £2,500.00" in words(stopped)
+    assert share_of(invoice, school).answer is None
+    press(client, stopped, "save")
+    assert (share_of(invoice, school).net_pence, share_of(invoice, school).answer.given_by) == (250_000, head)
+
+
+def test_a_change_that_comes_after_the_recharges_is_said_to_be_too_late(seven, sign_in):
+    invoice, client = seven.agreed(), sign_in(seven.organiser)
+    opened = client.get(page("change", invoice))
+    actions.issue(invoice, by=seven.organiser)
+
+    assert "What you sent wasn’t saved" in words(press(client, opened, "save", net="1,300"))

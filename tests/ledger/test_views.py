@@ -265,7 +265,7 @@ def test_a_change_to_a_draft_is_not_saved_unread_once_the_schools_have_been_aske
     stopped = client.post(page("change", invoice), hidden(opened) | more)
 
     assert SharedInvoice.objects.get().net_pence == 125_000
-    assert "The schools have been asked since you opened this page." in words(stopped)
+    assert "Since you opened this page, someone has asked the schools" in words(stopped)
     assert 'value="1,400"' in text(stopped)
     client.post(page("change", invoice), hidden(stopped) | more)
     assert SharedInvoice.objects.get().net_pence == 140_000
@@ -404,7 +404,7 @@ def test_schools_are_not_asked_about_shares_that_changed_while_the_page_was_open
     stopped = press(client, opened)
 
     assert not Email.objects.exists()
-    assert "Someone has just changed this shared invoice." in words(stopped)
+    assert "Something about this shared invoice has just changed." in words(stopped)
     press(client, stopped)
     assert SharedInvoice.objects.get().is_asked
 

@@ -78,7 +78,7 @@ def test_shares_that_changed_after_the_page_was_opened_are_not_issued(cast, sign
     invoice.split, parts = "places", {cast.moss_bank: 1, cast.brook_lane: 99}
     ledger.redraft(invoice, parts=parts, payers={cast.brook_lane: (100_00, 0)}, by=cast.sbm)
 
-    assert "Someone has just changed this shared invoice" in words(press(client, opened))
+    assert "Something about this shared invoice has just changed" in words(press(client, opened))
     assert not SharedInvoice.objects.issued()
 
 

@@ -1,5 +1,6 @@
 """Share what a course cost."""
 
+from django.contrib import messages
 from django.core.exceptions import PermissionDenied
 from django.shortcuts import redirect
 
@@ -7,7 +8,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common import dates
 from common.money import pounds
-from common.pages import form_page
+from common.pages import answered_before, form_page
 from common.wording import count
 from training.costs import actions
 from training.costs.forms import CostForm
@@ -20,6 +21,10 @@ def share_cost(request, course):
     if not request.user.has_perm(Permission.INVOICE_DRAFT, course.group):
         raise PermissionDenied
     if invoice := actions.invoice_of(course):
+        if answered := answered_before(request):
+            return answered
+        if request.method == "POST":
+            messages.warning(request, "What you sent wasn’t saved: this invoice was added meanwhile. Please check it.")
         return redirect(invoice)
     return form_page(
         request,

@@ -1,10 +1,13 @@
 """A school writes a request, saves it for later, and sends it."""
 
+from datetime import timedelta
+
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from funding.actions import set_up
-from funding.models import Budget, FundingRequest, Question
+from funding.models import Budget, FundingRequest, Question, Round
 from funding.questions import actions as questions
 from funding.requests.actions import send_back
 from tests import factories
@@ -231,3 +234,28 @@ def test_a_school_can_answer_the_panel_after_the_budget_has_ended(money, cast, s
     Budget.objects.filter(pk=money.budget.pk).update(last_day="2027-01-01")
 
     assert "you can still answer its panel" in words(sign_in(cast.member).get(at("write", asks)))
+
+
+@pytest.mark.parametrize("is_draft", [False, True])
+def test_a_request_does_not_go_to_a_later_panel_unread(money, cast, sign_in, is_draft):
+    days = {name: getattr(money.round, name) + timedelta(weeks=13) for name in ("closes_on", "panel_on")}
+    later, client = Round.objects.create(budget=money.budget, **days), sign_in(cast.member)
+    opened = client.get(at("write", money.draft()) if is_draft else at("ask", money.budget))
+    Round.objects.filter(pk=money.round.pk).update(closes_on=timezone.localdate() - timedelta(days=1))
+
+    stopped = press(client, opened, **TYPED)
+
+    assert "The next panel that takes requests is now on Monday 3 May" in words(stopped)
+    assert not FundingRequest.objects.exclude(sent_at=None).exists()
+    press(client, stopped, "save")
+    assert FundingRequest.objects.get().round == later
+
+
+def test_a_change_that_comes_too_late_can_be_copied(money, cast, sign_in):
+    request, client = money.request(), sign_in(cast.member)
+    opened = client.get(at("write", request))
+    Round.objects.update(closes_on=timezone.localdate() - timedelta(days=1))
+
+    said = words(press(client, opened, "save", plan="Ten minutes of typing"))
+
+    assert ("What you sent wasn’t saved" in said, "Ten minutes of typing" in said) == (True, True)

@@ -263,3 +263,14 @@ def test_whoever_undoes_a_payment_reads_that_the_refund_of_a_correction_stays(se
     assert shown.count("still has to refund") == 1
     record(refund, reference="J2", by=seven.heads[0])
     assert "refund" not in words(client.get(page("undo_payment", payment)))
+
+
+def test_part_that_a_colleague_has_recorded_meanwhile_is_not_recorded_again_unread(seven, sign_in):
+    recharge, client = seven.issued().recharges.get(debtor_school=seven.schools[1]), sign_in(seven.heads[1])
+    opened = client.get(page("pay", recharge))
+    record(recharge, reference="JNL 12", pence=5000, by=seven.organiser)
+
+    stopped = press(client, opened, pence="50", reference="JNL 12")
+
+    assert "Still to pay £128.58" in words(stopped)
+    assert recharge.payments.count() == 1

@@ -371,3 +371,14 @@ def test_withdrawing_twice_does_it_once_and_going_back_leads_to_the_request(cast
     assert back.status_code == 403
     assert f'<a href="{accepted.get_absolute_url()}">See how things are now' in text(back)
     assert str(accepted) not in words(back)
+
+
+def test_cover_that_was_accepted_meanwhile_is_not_cancelled_unread(cast, need, site_manager, sign_in):
+    cover, client = actions.ask(need(rate=None, vat=None), by=cast.sbm), sign_in(cast.sbm)
+    opened = client.get(page("cancel_cover", cover))
+    actions.accept(cover, school=cast.brook_lane, person=site_manager, by=cast.lender)
+
+    stopped = press(client, opened, reason="Nobody answered")
+
+    assert f"{cast.brook_lane} has agreed to send someone" in words(stopped)
+    assert CoverRequest.objects.get().can_be_cancelled

@@ -384,3 +384,29 @@ def test_a_school_that_has_become_an_academy_since_can_be_the_one_that_paid(cast
     confirm(client, send(client, reverse("training:share_cost", args=[course.pk]), **typed, payer=cast.moss_bank.pk))
 
     assert [line.school for line in PaidLine.objects.all()] == [cast.moss_bank]
+
+
+def test_whoever_comes_second_reads_that_their_invoice_was_not_saved(cast, course, reserve, sign_in):
+    reserve(cast.moss_bank, 1)
+    first, second, url = sign_in(cast.sbm), sign_in(cast.organiser), reverse("training:share_cost", args=[course.pk])
+    theirs, mine = (press(each, each.get(url), payer=cast.brook_lane.pk) for each in (first, second))
+
+    for _ in range(2):
+        assert "The shared invoice is saved" in text(press(first, theirs))
+
+    assert "What you sent wasn’t saved" in text(press(second, mine))
+
+
+@pytest.mark.parametrize("step", ["ask", "issue"])
+def test_an_old_page_does_not_go_on_with_the_invoice_of_a_cancelled_course(cast, course, reserve, share, sign_in, step):
+    reserve(cast.moss_bank, 1)
+    invoice, client = share(), sign_in(cast.organiser)
+    if step == "issue":
+        agree(ledger.ask(invoice, by=cast.organiser).shares.get(school=cast.moss_bank), by=cast.sbm)
+    opened = client.get(reverse(f"ledger:{step}", args=[invoice.pk]))
+    actions.cancel(Course.objects.get(), reason="The provider has gone", by=cast.organiser)
+
+    stopped = press(client, opened)
+
+    assert (stopped.redirect_chain, "has been cancelled" in text(stopped)) == ([], True)
+    assert press(client, stopped).redirect_chain
