@@ -6,11 +6,13 @@ from datetime import UTC, date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 from django.utils import timezone
+from django.utils.timesince import timesince
 
 from common.wording import listed
 
 LONDON = ZoneInfo("Europe/London")
 DAYS_WITHOUT_YEAR = 300
+LONG_AGO = timedelta(days=90)
 FLOURISHES = re.compile(r"(?<=\d)(st|nd|rd|th)| of\b|,|(?<=sep)t\b", re.IGNORECASE)
 """What turns "3 Sep 2019" into "3rd of Sept, 2019"."""
 
@@ -73,6 +75,14 @@ def near_day(value):
 def is_near(value):
     """Whether a day is close enough to today to be shown without its year."""
     return abs(value.toordinal() - timezone.localdate().toordinal()) <= DAYS_WITHOUT_YEAR
+
+
+def year_warning(value):
+    """A question about a day that is expected to be soon, if its year may be mistyped; otherwise empty."""
+    today = timezone.localdate()
+    if value < today - LONG_AGO:
+        return f"{day(value)} was {timesince(value, today, depth=1)} ago. Is the year right?"
+    return "" if is_near(value) else f"{day(value)} is {timesince(today, value, depth=1)} away. Is the year right?"
 
 
 def _without_year(value):

@@ -11,6 +11,8 @@ from django.forms import Form, Textarea
 from django.http import HttpResponseRedirect
 from django.shortcuts import redirect, render, resolve_url
 
+from common import dates
+
 MINUTE, DAY = 60, 24 * 60 * 60
 HAS_CHANGED = "This has changed since you opened the page, so nothing was done. Please read it again."
 ALREADY_ADDED = (
@@ -174,6 +176,16 @@ def _summary_of(page):
     said += [f"{label} {value}" for label, value in page["rows"]]
     said += [f"{heading} {sentence}" for heading, sentences in page["lists"] for sentence in sentences]
     return checksum(*sorted(map(str, said)))
+
+
+def check_year(name):
+    """For `check`: a second page if a day was typed into the field `name` whose year may be a mistake."""
+
+    def check(form):
+        warning = name in form.changed_data and dates.year_warning(form.cleaned_data[name])
+        return warning and {"warnings": [warning], "template": "kit/form.html"}
+
+    return check
 
 
 def checksum(*values):

@@ -13,7 +13,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.table import Job, Permission
 from common import dates
 from common.guards import public as open_to_all
-from common.pages import checksum, form_page
+from common.pages import check_year, checksum, form_page
 from common.pagination import page_of
 from common.wording import possessive
 from partnerships import actions
@@ -231,6 +231,7 @@ def end_membership(request, membership):
         ],
         told=actions.who_is_told([school])[school.pk],
         in_summary=True,
+        check=check_year("ends_on"),
         button="End the membership",
         stops=True,
         refusal=refusal,

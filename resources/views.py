@@ -5,6 +5,7 @@ import copy
 from django.http import HttpResponse, HttpResponseNotFound
 from django.shortcuts import redirect, render
 from django.urls import reverse
+from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
@@ -13,7 +14,7 @@ from clusters.models import Group, School
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from clusters.schools.models import school_names
-from common import calendars
+from common import calendars, dates
 from common.guards import public, signed_in
 from common.links import absolute
 from common.pages import form_page
@@ -154,9 +155,19 @@ def change(request, resource):
             "Earlier bookings keep their time and price",
             "Nobody gets an email, unless a required document now expires before their booking",
         ],
+        check=_check_papers,
+        button="Save",
         refusal=resource.why_closed,
         back=resource,
     )
+
+
+def _check_papers(form):
+    """A second page if a document was given a last day that has passed: schools that have booked would hear of it."""
+    past = [day for kind, day in form.gates.items() if kind in form.changed_data and day and day < timezone.localdate()]
+    return past and {
+        "warnings": [f"{dates.day(day)} has passed, so nobody can book. Is the year right?" for day in past]
+    }
 
 
 @requires(Permission.RESOURCE_CHANGE, on=Resource)

@@ -170,7 +170,8 @@ def invite_representatives(request, membership):
 
 def _representative_row(school, invitation, user):
     shared = _who_shares(Post.at(school, job=invitation["job"]), invitation["starts_on"], user)
-    return job_name(invitation["job"]), f"{invitation['name']}\n{invitation['email']}\n{shared}".strip()
+    lines = [invitation["name"], invitation["email"], f"From {dates.day(invitation['starts_on'])}", shared]
+    return job_name(invitation["job"]), "\n".join(lines).strip()
 
 
 @requires(Permission.POST_CHANGE, on=Post)

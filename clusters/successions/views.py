@@ -13,7 +13,7 @@ from clusters.permissions.table import Permission
 from clusters.successions import actions
 from clusters.successions.forms import SuccessionForm
 from common import dates
-from common.pages import form_page
+from common.pages import check_year, form_page
 from common.pagination import page_of
 
 
@@ -49,6 +49,7 @@ def succession(request, succession):
             "You can’t undo confirming. If you dismiss it, you can decide again later",
         ],
         refusal=refusal,
+        check=check_year("on"),
         button="Confirm",
         instead=(
             "Dismiss",

@@ -9,7 +9,7 @@ from clusters.models import Membership, OwnMembership, Succession
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common import dates
-from common.pages import form_page
+from common.pages import check_year, form_page
 from common.wording import possessive
 from home import actions
 from ledger.models import Recharge, Share
@@ -117,6 +117,7 @@ def take_out(request, membership):
             "The group’s organisers and the school’s people see this in their daily summary",
             *members.not_signed_up([(member, members.leaders_of(member))]),
         ],
+        check=check_year("ends_on"),
         button="Remove it",
         stops=True,
         refusal=refusal,

@@ -107,6 +107,7 @@ def record_contract(request, group):
         return {
             "title": "Check before you record the contract",
             "rows": [(fact.label, fact.value) for fact in facts(form.instance)],
+            "warnings": form.odd_days(),
             "happens": [
                 "A school is in the contract once its head teacher or business manager joins",
                 *members.not_signed_up(asked),
@@ -174,7 +175,8 @@ def change_contract(request, contract):
             rows += [(each.school, f"{price} a year, instead of {pounds(each.together_pence)}") for each in dearer]
             happens.append("You can’t raise their prices again")
         happens.append("The schools will see this in their daily summary")
-        return rows and {"title": "Check before you change the contract", "rows": rows, "happens": happens}
+        page = {"rows": rows, "warnings": form.odd_days(), "happens": happens}
+        return (rows or page["warnings"]) and page | {"title": "Check before you change the contract"}
 
     return form_page(
         request,

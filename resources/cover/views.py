@@ -276,7 +276,7 @@ def cancel_cover(request, cover):
         ReasonForm(request.POST or None, question="Why is it no longer needed?"),
         lambda form: actions.cancel(cover, **form.cleaned_data, by=request.user),
         title="Cancel the request for cover",
-        warnings=[f"{cover.lender} has agreed to send someone."] if cover.lender else [],
+        warnings=[f"{cover.lender} has agreed to send someone."] if cover.lender and cover.can_be_cancelled else [],
         rows=_rows(cover),
         told=emails.who_is_told(cover),
         button="Cancel the request",

@@ -13,7 +13,7 @@ from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
 from clusters.permissions.table import Permission
 from common import dates
 from common.money import pounds
-from common.pages import form_page
+from common.pages import check_year, form_page
 from common.wording import count, listed
 from ledger.models import Recharge
 from outbox.models import label_of
@@ -61,6 +61,7 @@ def share_person(request, group):
         title="Share a member of staff",
         lead="For a term or a school year: a therapist, a site manager, a teacher of one subject.",
         happens=["Next you enter their timetable. No school is asked before that"],
+        check=check_year("starts_on"),
         button="Continue",
         refusal=group.why_closed,
         done="",
