@@ -102,7 +102,10 @@ class AccountAdapter(DefaultAccountAdapter):
         if self.request.resolver_match.url_name != "account_reset_password_from_key":
             unchanged = unchanged.filter(password=user.password)
         user.set_password(password)
-        unchanged.update(password=user.password)
+        if not unchanged.update(password=user.password):
+            stored = User.objects.get(pk=user.pk)
+            if stored.check_password(password):  # they pressed twice, and must stay signed in
+                user.password = stored.password
 
     def get_password_change_redirect_url(self, request):
         """The account's page, which says what was done; allauth would show the empty form again."""

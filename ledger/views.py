@@ -38,9 +38,7 @@ HAS_CLOSED = "{} has closed, so nobody there is told. Settle any payment or refu
 ADDED_ONCE = "The portal won’t add it again by itself. If only an amount or a date is wrong, change that instead"
 NOT_AGAIN = "The group is closed, so it can’t be added again"
 HAS_CHANGED = "Something about this shared invoice has just changed. Go back and check it first."
-ASKED_OR_CHANGED = (
-    "Since you opened this page, someone has asked the schools or changed the invoice. Check it, then save."
-)
+ASKED_OR_CHANGED = "The schools have been asked, or the invoice changed, since you opened this. Check it, then save."
 
 
 @requires(Permission.INVOICE_VIEW, on=SharedInvoice)

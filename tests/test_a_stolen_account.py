@@ -2,6 +2,7 @@
 
 import re
 from datetime import timedelta
+from functools import partial
 
 import pytest
 from allauth.mfa.totp.internal.auth import TOTP, generate_totp_secret
@@ -216,6 +217,18 @@ def test_a_new_password_by_email_wins_over_another_at_the_same_moment(head, orde
 
     assert User.objects.get(pk=head.pk).check_password(owners)
     assert thief.get("/account/settings/").status_code == 302
+
+
+@pytest.mark.django_db(transaction=True)
+def test_whoever_presses_twice_for_a_new_password_stays_signed_in(head):
+    first, second, new = Client(), Client(), "purple otter lantern 91"
+    for client in first, second:
+        client.post("/account/login/", {"login": head.email, "password": factories.PASSWORD})
+    typed = {"oldpassword": factories.PASSWORD, "password1": new, "password2": new}
+
+    overlapping(*(partial(client.post, "/account/password/change/", typed) for client in (first, second)))
+
+    assert second.get("/account/settings/").status_code == 200
 
 
 @pytest.mark.django_db(transaction=True)

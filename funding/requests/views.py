@@ -22,6 +22,8 @@ from funding.requests.forms import LINES, QUESTION, TEXTS, RemoveForm, RequestFo
 from funding.requests.names import without_name
 from funding.terms import terms_from
 
+HAS_CHANGED = "This request has changed since you opened it. Look at it in another tab before you replace it with this."
+
 
 @dataclass
 class Preview:
@@ -103,20 +105,17 @@ def _budget_or_home(user, asks):
     return asks.budget if user.has_perm(Permission.FUNDING_VIEW, asks.budget) else "home"
 
 
-def _shown(request, asks, next_round):
-    """For `shows`: what was saved of the request, and which panel it would go to."""
-    saved = _checksum(asks) if asks.pk else ""
-    if not request.POST.get("shown", "").startswith(saved):
-        warning = (
-            "This request has changed since you opened it. Look at it in another tab before you replace it with this."
-        )
-    elif next_round:
-        warning = (
-            f"The next panel that takes requests is now on {next_round.day_in_words}. Check that this still suits."
-        )
-    else:
-        warning = "The panel takes no more requests, and no other is planned yet. You can still save this for later."
-    return f"{saved} {next_round and next_round.pk}", warning
+def _shown(request, saved, next_round, *, goes_there):
+    """For `shows`: the checksum of what was `saved`, and the day of the next panel if the request `goes_there` now."""
+    now = f"{saved} {next_round and next_round.meets_on}"
+    seen = request.POST.get("shown", now)
+    if not seen.startswith(saved):
+        return now, HAS_CHANGED
+    if not goes_there:
+        return seen, ""
+    if next_round:
+        return now, f"The next panel that takes requests is now on {next_round.day_in_words}. Check that this suits."
+    return now, "The panel takes no more requests, and no other is planned yet. You can still save this for later."
 
 
 def _checksum(asks):
@@ -132,7 +131,7 @@ def _request_page(request, asks, *, lines, initial=None, seen=None, **page):
     """Only "Send" and "Save for later" (?later) save; every other button shows the page again."""
     budget, data = asks.budget, _answered(request.POST) if request.POST else None
     next_round = asks.round or budget.rounds.open().first()
-    shows = _shown(request, asks, next_round)
+    saved = _checksum(asks) if asks.pk else ""  # before the form changes it
     others = members.member_schools(budget.group).other_than(asks.school)
     form = RequestForm(data, instance=asks, others=others, lines=lines, initial=initial)
     is_draft, saves = "later" in request.GET, request.POST.get("step") == "save"
@@ -168,7 +167,7 @@ def _request_page(request, asks, *, lines, initial=None, seen=None, **page):
         preview=preview,
         budget=budget,
         next_round=next_round,
-        shows=shows,
+        shows=_shown(request, saved, next_round, goes_there=not (is_urgent or is_draft or asks.round)),
         **page,
     )
 

@@ -45,7 +45,7 @@ class RoundForm(SharedForm, forms.ModelForm):
         """Yesterday takes no more requests from now on. An earlier day is more likely a mistake."""
         day = self.cleaned_data["closes_on"]
         if day != self.initial.get("closes_on") and day < timezone.localdate() - timedelta(days=1):
-            raise forms.ValidationError("That day has passed. Check the year, or enter yesterday to stop requests now")
+            raise forms.ValidationError("The last day to ask must be yesterday or later. Check the year")
         return day
 
     def clean(self):

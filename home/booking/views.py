@@ -13,7 +13,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
 from common.guards import signed_in
-from common.pages import form_page, lost_files
+from common.pages import checksum, form_page, lost_files
 from common.wording import listed
 from home.booking.actions import go_ahead
 from home.booking.forms import GroupForm, MoveForm, SeveralDaysForm, moments
@@ -136,10 +136,19 @@ def move(request, meeting):
         lambda form: _change(form, by=request.user),
         title="Move or change the meeting",
         refusal=meeting.why_closed,
+        shows=_when_and_where(request, form, meeting),
         done=_what_changed,
         back=meeting,
         preview=Preview(form, schools, before=meeting, by=request.user),
     )
+
+
+def _when_and_where(request, form, meeting):
+    """For `shows`, so that one person's day doesn't go out with another's time. It stops nobody who changes neither."""
+    stored = checksum(meeting.when, meeting.where)
+    if form.is_valid() and checksum(form.instance.when, form.instance.where) == stored:
+        return request.POST.get("shown", stored), ""
+    return stored, "Someone else has just changed when or where it is. Check both, then press the button again."
 
 
 def _change(form, *, by):

@@ -17,7 +17,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
 from clusters.permissions.table import GOVERNORS, Job, Permission
 from common import dates
-from common.pages import form_page
+from common.pages import check_year, form_page
 from common.wording import count
 from home.leaving import actions
 from home.leaving.forms import EndForm, LeavingForm, NoteForm, next_heads
@@ -97,6 +97,7 @@ def _leave(request, post):
         refusal=f"This ended on {dates.day(post.ends_on)}." if post.is_over else "",
         stops=True,
         back=post.place,
+        check=check_year("last_on"),
         template="home/leaving/leave.html",
         warnings=[*_not_accepted_yet(post), *(_would_be_lost(post) if post.user == request.user else [])],
         post=post,
@@ -146,6 +147,8 @@ def _ending(post, *, by):
     first = _who_follows(post) if post.job == Job.HEAD else []
     if post.ends_on and not post.school_id and post.last_day > timezone.localdate():
         first.append(f"The role ends today, instead of on {dates.day(post.last_day)}")
+    if post.ends_on and post.school_id:
+        first.append(f"This replaces the last day that is saved now, {dates.day(post.last_day)}")
     works_there = post.school_id and not post.has_term
     last = ["Replies, recharges, bookings and places on courses pass to the school’s leaders"] if works_there else []
     if post.school_id and post.user != by:
@@ -180,9 +183,11 @@ def _ending(post, *, by):
 
 
 def _who_follows(post):
-    invited = "{} is invited to be the next one, at {}. To invite someone else, that must be withdrawn first"
+    invited = "{} is invited to be the next one from {}, at {}. To invite someone else, that must be withdrawn first"
     said = [
-        f"{each.user} {each.news}" if each.accepted_at else invited.format(each.holder, each.user.email)
+        f"{each.user} {each.news}"
+        if each.accepted_at
+        else invited.format(each.holder, dates.day(each.starts_on), each.user.email)
         for each in next_heads(post)
     ]
     if not Post.objects.not_ended().accepted().beside(post).exists():

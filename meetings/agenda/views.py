@@ -1,8 +1,9 @@
 """Pages that prepare a meeting: its agenda, its papers, and what schools that can't come think."""
 
+from django.contrib import messages
 from django.core.exceptions import PermissionDenied
 from django.http import FileResponse
-from django.shortcuts import get_object_or_404, redirect
+from django.shortcuts import redirect
 from django.utils import timezone
 from django.utils.text import slugify
 from django.views.decorators.cache import never_cache
@@ -10,8 +11,9 @@ from django.views.decorators.cache import never_cache
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.guards import public
-from common.pages import form_page, press
+from common.pages import checksum, form_page, press
 from common.pagination import id_in
+from common.typed import what_was_typed
 from documents.views import download
 from meetings.agenda import actions
 from meetings.agenda.forms import ChangeItemForm, ItemForm, ViewsForm
@@ -50,8 +52,10 @@ def add_item(request, meeting):
 def arrange(request, meeting):
     """Accept the item whose button was pressed, or move it to the next meeting."""
     if pressed := id_in(request.POST.get("accept") or request.POST.get("put_off", "")):
-        item = get_object_or_404(meeting.agenda, pk=pressed)
-        if "accept" not in request.POST:
+        item = next((each for each in meeting.agenda.all() if each.pk == pressed), None)
+        if not item:
+            messages.warning(request, "That item has already been moved or removed.")
+        elif "accept" not in request.POST:
             press(request, lambda: actions.put_off(item, by=request.user), lambda following: _put_off(item, following))
         elif press(request, lambda: actions.accept(item, by=request.user)):
             return redirect(f"{meeting.get_absolute_url()}#agenda")
@@ -166,7 +170,8 @@ def views_by_email(request, token):
     """The same without signing in, from the link in an email."""
     question = read_link(token)
     if question is None or not question.meeting.is_open:
-        return closed(request, question)
+        views = [("Your view", text) for item, text in what_was_typed(request) if item.isdecimal()]
+        return closed(request, question, typed=views)
     return _views(request, question, back=redirect("meetings:answered", token).url)
 
 
@@ -180,6 +185,10 @@ def _views(request, question, *, back):
         title=f"What does {school.short_name} think?",
         lead="Comment on any item. Your view is read out at the meeting and goes in the minutes.",
         refusal=meeting.why_closed or ("" if items else "There’s no agenda yet. Check again nearer the time."),
+        shows=(
+            checksum(*sorted(item.text for item in items)),
+            "The agenda has changed. Check that your view still fits.",
+        ),
         button="Send your view",
         done="Everyone can read your view on the agenda.",
         back=back,

@@ -161,5 +161,5 @@ def _details(request, question, **page):
     )
 
 
-def closed(request, question):
-    return render(request, "meetings/answers/closed.html", {"question": question}, status=410)
+def closed(request, question, *, typed=()):
+    return render(request, "meetings/answers/closed.html", {"question": question, "typed": typed}, status=410)

@@ -2,12 +2,12 @@
 
 from django.core.exceptions import ValidationError
 from django.http import Http404, HttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils import timezone
 
 from clusters import members
-from clusters.permissions.guard import requires
+from clusters.permissions.guard import gone_or_hidden, requires
 from clusters.permissions.table import Permission
 from common import dates, pdf
 from common.pages import checksum, form_page, press
@@ -321,7 +321,9 @@ def add_confidential_part(request, meeting):
 @requires(Permission.MEETING_RECORD, on=ConfidentialPart)
 def confidential_part(request, part):
     """Change it. For those who aren't its readers it doesn't exist, whatever else they may do."""
-    return _confidential_part(request, get_object_or_404(ConfidentialPart.objects.read_by(request.user), pk=part.pk))
+    if not ConfidentialPart.objects.read_by(request.user).contains(part):
+        return gone_or_hidden(request)
+    return _confidential_part(request, part)
 
 
 def _confidential_part(request, part):

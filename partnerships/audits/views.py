@@ -130,7 +130,7 @@ def answer_audit(request, audit):
 def close_audit(request, audit):
     """Close an audit before its last day. One that nobody has answered is withdrawn instead."""
     answers = audit.answers.count()
-    shows = ("answered" if answers else "unanswered", "A school has answered since you opened this page.")
+    shows = (f"{answers > 0} {answers >= ENOUGH_ANSWERS}", "A school has answered since you opened this page.")
     if not answers:
         return form_page(
             request,

@@ -11,7 +11,7 @@ from clusters.models import Group
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.guards import not_found, public
-from common.pages import HAS_CHANGED, form_page, press
+from common.pages import HAS_CHANGED, checksum, form_page, press
 from common.pagination import newest_first
 from documents.views import download
 from partnerships.stories import actions
@@ -114,15 +114,17 @@ def share_story(request, group):
 
 @requires(Permission.STORY_CHANGE, on=Story)
 def change_story(request, story):
-    is_own = story.shared_by == request.user
+    is_own, picture = story.shared_by == request.user, getattr(story, "picture", None)
+    may_reveal = is_own and picture and not story.is_public
     return form_page(
         request,
         StoryForm(request.POST or None, instance=story, schools=members.member_schools_of(request.user, story.group)),
         lambda form: actions.change(form.instance, seen=form.seen, by=request.user),
         title="Change your story" if is_own else "Change the story",
         lead="Nobody gets an email." if is_own else "We’ll tell whoever shared it, unless they’ve left.",
-        # Its author can make it public, and must have read what others wrote into it meanwhile.
-        shows=(str(story.version), HAS_CHANGED) if is_own else None,
+        # Its author can make it public, and must know what others wrote into it or added meanwhile.
+        warnings=[f"If you make it public, anyone can see its picture: {picture.shows}"] if may_reveal else [],
+        shows=(checksum(story.version, picture and picture.pk), HAS_CHANGED) if is_own else None,
         refusal=actions.AGREED_BY_TWO if hasattr(story, "help") else "",
         back=story,
     )
@@ -166,7 +168,13 @@ def add_picture(request, story):
         add,
         title=f"Add a picture to “{story}”",
         lead="The portal makes it smaller, and leaves out where and when it was taken.",
-        happens=["Anyone who can read the story will see it", "You or the group’s organisers can remove it"],
+        happens=[
+            "The story is public, so anyone can see the picture"
+            if story.is_public
+            else "Anyone who can read the story will see it",
+            *(["It replaces the picture that the story has now"] if hasattr(story, "picture") else []),
+            "You or the group’s organisers can remove it",
+        ],
         button="Add it",
         refusal=story.why_no_picture(request.user),
         done="The picture has been added.",

@@ -112,7 +112,7 @@ def close_help_request(request, asked):
 def help_offer(request, offer):
     """Offer help, or see what came of an offer."""
     asked = offer.request
-    if offer.accepted_at or not request.user.has_perm(Permission.HELP_OFFER, offer):
+    if (offer.accepted_at and not request.POST) or not request.user.has_perm(Permission.HELP_OFFER, offer):
         heads = heads_by_school([asked.school, offer.school])
         both = dict.fromkeys([*heads[asked.school_id], *heads[offer.school_id], *who_offered(offer)])
         people = [person for person in both if person != request.user]
@@ -137,7 +137,7 @@ def help_offer(request, offer):
             f"Nothing is agreed until {asked.school.short_name} accepts",
             *([f"You can answer until {dates.day(asked.last_day)}"] if asked.is_open else []),
         ],
-        refusal=offer.why_not_answered,
+        refusal=f"{asked.school} has already accepted your offer." if offer.accepted_at else offer.why_not_answered,
         button="Change the offer" if offer.offered_at else "Offer help",
         instead=("We can’t this time", lambda _: actions.decline(offer, by=request.user), declined),
         done=f"We’re telling {asked.school.short_name}.",

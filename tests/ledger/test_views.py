@@ -265,7 +265,7 @@ def test_a_change_to_a_draft_is_not_saved_unread_once_the_schools_have_been_aske
     stopped = client.post(page("change", invoice), hidden(opened) | more)
 
     assert SharedInvoice.objects.get().net_pence == 125_000
-    assert "Since you opened this page, someone has asked the schools" in words(stopped)
+    assert "The schools have been asked, or the invoice changed, since you opened this" in words(stopped)
     assert 'value="1,400"' in text(stopped)
     client.post(page("change", invoice), hidden(stopped) | more)
     assert SharedInvoice.objects.get().net_pence == 140_000

@@ -259,3 +259,23 @@ def test_a_change_that_comes_too_late_can_be_copied(money, cast, sign_in):
     said = words(press(client, opened, "save", plan="Ten minutes of typing"))
 
     assert ("What you sent wasn’t saved" in said, "Ten minutes of typing" in said) == (True, True)
+
+
+def test_a_request_does_not_go_unread_to_a_panel_that_has_moved(money, cast, sign_in):
+    client = sign_in(cast.member)
+    opened = client.get(at("ask", money.budget))
+    Round.objects.update(panel_on=money.round.panel_on + timedelta(weeks=13))
+
+    assert "is now on Monday 3 May" in words(press(client, opened, **TYPED))
+
+
+@pytest.mark.parametrize("how", ["urgent", "later"])
+def test_what_goes_to_no_panel_is_not_stopped_by_the_last_day_to_ask(money, cast, sign_in, how):
+    Budget.objects.update(reserve_pence=300_000)
+    client, url = sign_in(cast.member), at("ask", money.budget)
+    typed = hidden(client.get(url)) | TYPED | ({"is_urgent": "on"} if how == "urgent" else {})
+    Round.objects.update(closes_on=timezone.localdate() - timedelta(days=1))
+
+    client.post(f"{url}?{how}", typed)
+
+    assert bool(FundingRequest.objects.get().sent_at) == (how == "urgent")

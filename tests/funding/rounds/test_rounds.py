@@ -284,7 +284,7 @@ def test_a_panel_moves_to_a_later_meeting_together_with_its_last_day_to_ask(cast
 
 @pytest.mark.parametrize(("days_ago", "is_saved"), [(350, False), (2, False), (1, True)])
 def test_a_new_last_day_to_ask_is_yesterday_at_the_earliest(cast, money, sign_in, time_machine, days_ago, is_saved):
-    time_machine.move_to("2027-01-12T10:00Z")  # so that yesterday was a school day
+    time_machine.move_to("2027-01-13T10:00Z")  # so that the last two days were school days
     day = timezone.localdate() - timedelta(days=days_ago)
 
     submit(sign_in(cast.organiser), "funding:change_round", money.round.pk, **day_in("closes_on", day))

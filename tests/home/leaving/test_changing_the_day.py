@@ -1,6 +1,6 @@
 """What stays when a last day is changed, or only one of someone's roles ends."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 from functools import partial
 
 import pytest
@@ -17,7 +17,7 @@ from clusters.permissions.table import Job
 from home.leaving import actions
 from outbox.models import Email
 from tests import factories
-from tests.pages import day_in, submit, words
+from tests.pages import day_in, press, submit, words
 from tests.present import in_days
 from tests.together import overlapping
 
@@ -240,3 +240,14 @@ def test_two_who_save_the_same_last_day_send_one_email(cast, emails_to):
     overlapping(partial(leave, by=cast.member), partial(leave, by=cast.officer))
 
     assert len(emails_to(cast.sbm)) == 1
+
+
+def test_an_old_page_does_not_replace_a_last_day_that_it_never_showed(cast, sign_in):
+    post, officer = cast.member.posts.get(), sign_in(cast.officer)
+    opened = officer.get(reverse("end_post", args=[post.pk]))
+    submit(sign_in(cast.member), "end_post", post.pk, **day_in("last_on", date(2027, 4, 30)))
+
+    stopped = press(officer, opened, **day_in("last_on", date(2026, 12, 31)))
+
+    assert "This replaces the last day that is saved now, Friday 30 April 2027" in words(stopped)
+    assert Post.objects.get(pk=post.pk).last_day == date(2027, 4, 30)

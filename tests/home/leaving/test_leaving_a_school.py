@@ -275,7 +275,7 @@ def test_a_second_next_head_teacher_is_not_invited_beside_the_first(cast, sign_i
     opened = client.get(page)
     press(client, opened, next_name="Nia New", next_email="nia@right.example")
 
-    assert "Nia New is invited to be the next one, at nia@wrong.example" in text(opened)
+    assert "Nia New is invited to be the next one from Thursday 4 March 2027, at nia@wrong.example" in text(opened)
     assert Post.objects.offered().filter(job=Job.HEAD).count() == 1
 
 

@@ -227,3 +227,14 @@ def test_an_audit_that_ran_out_unanswered_makes_room_for_another(cast, audit, ru
     send(lead, page("close_audit", audit))
 
     assert not NeedsAudit.objects.exists()
+
+
+def test_an_audit_is_not_closed_for_good_by_a_page_that_said_it_would_not_be(cast, sign_in, answered, answer):
+    factories.membership(cast.partnership, cast.ferndale)
+    client = sign_in(cast.lead)
+    opened = client.get(reverse("partnerships:close_audit", args=[answered.pk]))
+    answer(cast.ferndale, "Reading", by=cast.third)
+
+    stopped = press(client, opened)
+
+    assert ("You can’t undo this" in words(stopped), NeedsAudit.objects.get().is_open) == (True, True)

@@ -8,7 +8,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from partnerships.models import Story, StoryPicture
 from partnerships.stories import actions
 from tests.documents.files import photo
-from tests.pages import hidden, send, text
+from tests.pages import hidden, press, send, submit, text
 
 
 @pytest.fixture
@@ -91,3 +91,26 @@ def test_nobody_adds_one_to_the_story_of_another_school(cast, lead, page, story)
     assert "Moss Bank Primary School knows who may be shown" in shown
     with pytest.raises(ValidationError, match="knows who may be shown"):
         actions.add_picture(story, None, shows="A yellow minibus", by=cast.lead)
+
+
+def test_a_picture_that_was_meant_for_members_does_not_go_public_unread(cast, sign_in, page, partnership):
+    story = actions.share(Story(group=partnership, title="Choir", text="We sing.", reach="members"), by=cast.member)
+    lead, address = sign_in(cast.lead), page("add_picture", story)
+    opened = hidden(lead.get(address))
+    submit(sign_in(cast.member), "partnerships:change_story", story.pk, reach="public")
+
+    stopped = add(lead, address, **opened, has_consent="on")
+
+    assert "The story is public, so anyone can see the picture" in text(stopped)
+    assert not StoryPicture.objects.exists()
+
+
+def test_nobody_makes_a_picture_public_that_they_have_not_seen(cast, sign_in, page, partnership):
+    story = actions.share(Story(group=partnership, title="Choir", text="We sing.", reach="members"), by=cast.member)
+    author = sign_in(cast.member)
+    opened = author.get(page("change_story", story))
+    add(sign_in(cast.lead), page("add_picture", story), has_consent="on")
+
+    stopped = press(author, opened, reach="public")
+
+    assert ("A yellow minibus" in text(stopped), Story.objects.get().is_public) == (True, False)

@@ -126,7 +126,7 @@ def test_the_pages_take_few_queries(cast, partnership, member, page, rows):
         story = Story.objects.create(group=partnership, title=f"Story {number}", text="Well", shared_by=cast.member)
 
     assert [queries(member, page(name)) for name in ("stories", "share_story")] == [4, 6]
-    assert [queries(member, page(f"{verb}_story", story)) for verb in ("change", "withdraw")] == [5, 4]
+    assert [queries(member, page(f"{verb}_story", story)) for verb in ("change", "withdraw")] == [6, 4]
     assert queries(member, page("story", story)) == 5
 
 

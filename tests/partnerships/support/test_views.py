@@ -574,3 +574,15 @@ def test_a_business_manager_hears_that_their_offer_is_accepted(cast, offer, sign
 
     assert "accepts your help" in emails_to(sbm)[-1].subject
     assert sbm.email in text(sign_in(cast.member).get(offer.get_absolute_url()))
+
+
+@pytest.mark.parametrize("pressed", [{}, {"instead": "yes"}])
+def test_a_change_to_an_offer_that_was_accepted_meanwhile_is_said_not_to_be_saved(cast, sign_in, offer, pressed):
+    actions.offer(offer, text="Two mornings", by=cast.organiser)
+    client = sign_in(cast.organiser)
+    opened = client.get(reverse("partnerships:help_offer", args=[offer.pk]))
+    actions.accept(HelpOffer.objects.get(), by=cast.member)
+
+    sent = press(client, opened, text="Only one morning", **pressed)
+
+    assert f"wasn’t saved. {cast.moss_bank} has already accepted your offer" in words(sent)
