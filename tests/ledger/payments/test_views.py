@@ -272,5 +272,5 @@ def test_part_that_a_colleague_has_recorded_meanwhile_is_not_recorded_again_unre
 
     stopped = press(client, opened, pence="50", reference="JNL 12")
 
-    assert "Left to pay £128.58" in words(stopped)
+    assert "left to pay has changed to £128.58" in words(stopped)
     assert recharge.payments.count() == 1
