@@ -130,6 +130,7 @@ def offer(request, school):
         title=f"Share {what}",
         adds=what,
         lead="Head teachers and business managers of the groups you choose can find and book it.",
+        check=_check_papers,
         button="Share it",
         refusal="" if form.fields["shared_with"].queryset else f"{school} isn’t in a group yet.",
         done=lambda resource: f"{resource} is shared.",
@@ -163,11 +164,13 @@ def change(request, resource):
 
 
 def _check_papers(form):
-    """A second page if a document was given a last day that has passed: schools that have booked would hear of it."""
-    past = [day for kind, day in form.gates.items() if kind in form.changed_data and day and day < timezone.localdate()]
-    return past and {
-        "warnings": [f"{dates.day(day)} has passed, so nobody can book. Is the year right?" for day in past]
-    }
+    """A second page if a document was given a last day that has passed."""
+    warnings = [
+        f"The last day of the {kind.label.lower()} was {dates.day(day)}, so nobody can book. Is the year right?"
+        for kind, day in form.gates.items()
+        if kind in form.changed_data and day and day < timezone.localdate()
+    ]
+    return warnings and {"warnings": warnings}
 
 
 @requires(Permission.RESOURCE_CHANGE, on=Resource)

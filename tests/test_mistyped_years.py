@@ -53,6 +53,15 @@ def test_a_school_is_removed_as_of_last_year_only_at_the_second_press(cast, sign
     assert membership.ends_on == LAST_APRIL
 
 
+def test_the_day_on_which_a_school_leaves_by_itself(cast, sign_in):
+    membership = cast.cluster.memberships.get(school=cast.moss_bank)
+
+    asked = submit(sign_in(cast.member), "leave_group", membership.pk, **day_in("ends_on", NEXT_APRIL))
+
+    membership.refresh_from_db()
+    assert (QUESTION in words(asked), membership.ends_on) == (True, None)
+
+
 @pytest.mark.parametrize("day", [LAST_APRIL, APRIL, NEXT_APRIL])
 def test_the_day_of_a_conversion(cast, sign_in, day):
     academy, client = factories.school("Moss Bank Academy", opened_on=None), sign_in(cast.officer)
@@ -104,6 +113,16 @@ def test_the_last_day_of_an_insurance(cast, sign_in, share, year, is_doubted):
     sent = submit(sign_in(cast.lender), "resources:change", minibus.pk, **day_in(kind, date(year, 12, 31)))
 
     assert (QUESTION in words(sent), minibus.gates.get().valid_until.month) == (is_doubted, 1 if is_doubted else 12)
+
+
+def test_the_last_day_of_the_insurance_of_a_new_vehicle(cast, sign_in):
+    client, url = sign_in(cast.lender), reverse("resources:offer", args=[cast.brook_lane.pk], query={"kind": "vehicle"})
+    typed = {"name": "Minibus", "place": "Yard", "shared_with": [cast.cluster.pk], **day_in("insurance", LAST_APRIL)}
+
+    asked = press(client, client.get(url), **typed)
+
+    assert "The last day of the insurance was Wednesday 1 April 2026" in words(asked)
+    assert "Minibus is shared" in words(press(client, asked))
 
 
 @pytest.mark.parametrize(

@@ -14,7 +14,7 @@ from clusters.schools.models import NAME_COLUMNS
 from common.facts import facts
 from common.guards import signed_in
 from common.money import pounds
-from common.pages import checksum, form_page
+from common.pages import check_year, checksum, form_page
 from common.pagination import page_of
 from common.wording import count, listed
 from meetings.models import Decision
@@ -132,23 +132,24 @@ def commission(request, group):
         adds="a course",
         lead="Nobody is told yet. You add the sessions next, and then open the course for places.",
         warnings=[NEVER_ENDS] if initial["award"] and not initial.get("renew_after_months") else [],
-        check=_closed_on_deadlines,
+        check=_check_deadlines,
         button="Save the course",
         done="The course is saved. Add its sessions, then open it for places.",
         back=group,
     )
 
 
-def _closed_on_deadlines(form):
-    """A second page if schools are closed on a day that was just chosen for deciding, or for cancelling for free."""
+def _check_deadlines(form):
+    """A second page if schools are closed on a day that was just chosen for deciding, or for cancelling for free, or
+    if the year of the latter is unlikely."""
     course = form.instance
     days = [getattr(course, name) for name in ("decide_on", "free_until") if name in form.changed_data]
-    return closures.page_to_check(course.schools(), *days)
+    return closures.page_to_check(course.schools(), *days) or check_year("free_until")(form)
 
 
 def _check_change(form):
     """The same, and also if the course gets more places than its sessions hold."""
-    course, page = form.instance, _closed_on_deadlines(form)
+    course, page = form.instance, _check_deadlines(form)
     is_raised = course.maximum > form.initial["maximum"]
     if not (is_raised and (warnings := too_little_room(course, course.sessions.not_cancelled()))):
         return page

@@ -148,7 +148,7 @@ def _when_and_where(request, form, meeting):
     stored = checksum(meeting.when, meeting.where)
     if form.is_valid() and checksum(form.instance.when, form.instance.where) == stored:
         return request.POST.get("shown", stored), ""
-    return stored, "Someone else has just changed when or where it is. Check both, then press the button again."
+    return stored, "The time or place has changed since you opened this. Check both, then press the button again."
 
 
 def _change(form, *, by):

@@ -42,6 +42,7 @@ def leave_group(request, membership):
             "Who is told": ["Organisers, your school’s people and anyone who has to act, in their daily summary"],
         },
         refusal=f"{possessive(school)} last day is {dates.day(membership.last_day)}." if membership.is_over else "",
+        check=check_year("ends_on"),
         button="Leave the group",
         stops=True,
         done=lambda _: f"{school} is no longer in {group} from {dates.day(membership.ends_on)}.",

@@ -137,10 +137,8 @@ def beyond_terms(schools, days, known):
 
 
 def page_to_check(schools, *days):
-    """For the `check` of a form page: a second page with the `warnings` about `days` and their years; None if there are
-    none."""
-    said = {day: [*filter(None, [dates.year_warning(day)]), *warnings(schools, day)] for day in sorted(set(days))}
-    said = {day: found for day, found in said.items() if found}
+    """For the `check` of a form page: a second page with the `warnings` about `days`; None if there are none."""
+    said = {day: found for day in sorted(set(days)) if (found := warnings(schools, day))}
     if not said:
         return None
     lead = f"{listed([dates.day(day) for day in said])}."

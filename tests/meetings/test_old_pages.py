@@ -30,7 +30,7 @@ def test_one_persons_change_does_not_go_out_mixed_with_anothers(cast, sign_in, m
 
     stopped = press(client, opened, "save", **mine)
 
-    assert "Someone else has just changed when or where it is" in words(stopped)
+    assert "The time or place has changed since you opened this" in words(stopped)
     assert Meeting.objects.get().version == version
     assert "Change saved" in words(press(client, stopped, "save"))
 

@@ -382,3 +382,5 @@ def test_cover_that_was_accepted_meanwhile_is_not_cancelled_unread(cast, need, s
 
     assert f"{cast.brook_lane} has agreed to send someone" in words(stopped)
     assert CoverRequest.objects.get().can_be_cancelled
+    press(client, stopped)
+    assert "has agreed to send someone" not in words(client.get(page("cancel_cover", cover)))
