@@ -112,7 +112,11 @@ class AnswerForm(forms.Form):
     answer = forms.ChoiceField(
         choices=[("accept", "Yes, accept it"), ("decline", "No, the minutes are right")], widget=forms.RadioSelect
     )
-    reply = ReasonField(label="Your reply", required=False, help_text="Needed if the minutes stay as they are")
+    reply = ReasonField(
+        label="Your reply",
+        required=False,
+        help_text="Needed if the minutes stay as they are. If you accept, all who read the minutes can see it",
+    )
 
 
 class AgreeForm(forms.Form):

@@ -122,8 +122,8 @@ def change_story(request, story):
         lambda form: actions.change(form.instance, seen=form.seen, by=request.user),
         title="Change your story" if is_own else "Change the story",
         lead="Nobody gets an email." if is_own else "We’ll tell whoever shared it, unless they’ve left.",
-        # Its author can make it public, and must know what others wrote into it or added meanwhile.
         warnings=[f"If you make it public, anyone can see its picture: {picture.shows}"] if may_reveal else [],
+        # Its author can make it public, and must know what others wrote into it or added meanwhile.
         shows=(checksum(story.version, picture and picture.pk), HAS_CHANGED) if is_own else None,
         refusal=actions.AGREED_BY_TWO if hasattr(story, "help") else "",
         back=story,
