@@ -139,9 +139,10 @@ def test_the_days_of_a_contract_that_people_are_reminded_of(cast, sign_in, name,
     assert (QUESTION in words(sent), getattr(Contract.objects.get(), name) == day) == (is_doubted, not is_doubted)
 
 
-def test_the_last_day_to_cancel_a_new_course_for_free(cast, sign_in):
+@pytest.mark.parametrize("day", [1, 5], ids=["a weekday", "a Saturday"])
+def test_the_last_day_to_cancel_a_new_course_for_free(cast, sign_in, day):
     typed = {"title": "First aid", "provider": "Trainers", "net_pence": "100", "places_per_school": 2, "minimum": 1}
-    typed |= {"maximum": 5, **day_in("decide_on", date(2027, 2, 3)), **day_in("free_until", date(2028, 2, 1))}
+    typed |= {"maximum": 5, **day_in("decide_on", date(2027, 2, 3)), **day_in("free_until", date(2028, 2, day))}
 
     asked = submit(sign_in(cast.organiser), "training:commission", cast.cluster.slug, **typed)
 

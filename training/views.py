@@ -144,7 +144,8 @@ def _check_deadlines(form):
     if the year of the latter is unlikely."""
     course = form.instance
     days = [getattr(course, name) for name in ("decide_on", "free_until") if name in form.changed_data]
-    return closures.page_to_check(course.schools(), *days) or check_year("free_until")(form)
+    closed, year = closures.page_to_check(course.schools(), *days), check_year("free_until")(form)
+    return closed | {"warnings": year["warnings"] + closed["warnings"]} if closed and year else closed or year
 
 
 def _check_change(form):
