@@ -12,6 +12,7 @@ from common.wording import listed
 
 LONDON = ZoneInfo("Europe/London")
 DAYS_WITHOUT_YEAR = 300
+HALF_A_YEAR = timedelta(days=183)
 LONG_AGO = timedelta(days=90)
 FLOURISHES = re.compile(r"(?<=\d)(st|nd|rd|th)| of\b|,|(?<=sep)t\b", re.IGNORECASE)
 """What turns "3 Sep 2019" into "3rd of Sept, 2019"."""

@@ -12,7 +12,7 @@ from common.forms import DateField, PoundsField, ReasonField, VatField
 from common.validators import refuse_unlikely
 from documents.forms import UploadField
 from ledger import totals
-from ledger.models import HALF_A_YEAR, CfrCode, Fund, SharedInvoice
+from ledger.models import CfrCode, Fund, SharedInvoice
 from ledger.shares.table import BOX, SharesForm, former_members, key_of, members_and
 from ledger.sources import source_of
 from meetings.decisions.forms import DecisionField, ask_which_decision
@@ -171,7 +171,7 @@ class InvoiceForm(SharesForm, forms.ModelForm):
 
     def clean_invoiced_on(self):
         day = self.cleaned_data["invoiced_on"]
-        if day > timezone.localdate() + HALF_A_YEAR:
+        if day > timezone.localdate() + dates.HALF_A_YEAR:
             raise forms.ValidationError("The invoice date is months ahead. Check the year")
         return day
 
@@ -262,7 +262,7 @@ class AskForm(forms.Form):
     )
 
     def clean_answer_by(self):
-        if self.cleaned_data["answer_by"] > timezone.localdate() + HALF_A_YEAR:
+        if self.cleaned_data["answer_by"] > timezone.localdate() + dates.HALF_A_YEAR:
             raise forms.ValidationError("Check the year. Choose a day within the next 6 months")
         return self.cleaned_data["answer_by"]
 

@@ -5,7 +5,6 @@ a credit note mirrors its original.
 """
 
 from dataclasses import replace
-from datetime import timedelta
 
 from django.conf import settings
 from django.db import models
@@ -34,7 +33,6 @@ __all__ = ["Agreement", "CfrCode", "FinanceSettings", "Fund", "FundLine", "Invoi
 __all__ += ["Payment", "PaymentTerms", "QuestionedInvoice", "Recharge", "Share", "SharedInvoice"]
 
 PERSON = settings.AUTH_USER_MODEL
-HALF_A_YEAR = timedelta(days=183)
 
 IN_TABLE = ["title", "number", "net_pence", "invoiced_on", "asked_at", "answer_by", "issued_at", "withdrawn_at"]
 IN_TABLE += ["drafted_at", "cancels", "corrects", "group__name", "group__slug", "credit_note__cancels"]
@@ -366,7 +364,7 @@ class SharedInvoice(models.Model):
         """Why its recharges can't be posted or paid on `day`; empty if they can. A day may be some months before the
         invoice, to close a year. An earlier one probably has a mistyped year."""
         first = min(filter(None, [self.invoiced_on, self.delivered_on, timezone.localdate()]))
-        if day >= first - HALF_A_YEAR:
+        if day >= first - dates.HALF_A_YEAR:
             return ""
         return f"That’s long before the invoice date, {dates.short_day(self.invoiced_on)}. Check the year."
 

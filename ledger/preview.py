@@ -7,9 +7,10 @@ from django.utils.functional import cached_property
 from clusters import members
 from clusters.permissions.table import Permission
 from clusters.schools.models import in_number
+from common import dates
 from common.wording import listed
 from ledger import actions
-from ledger.models import HALF_A_YEAR, Recharge, SharedInvoice
+from ledger.models import Recharge, SharedInvoice
 from ledger.parties import is_member
 from ledger.recharges.calculation import new_recharges
 from ledger.shares import asking
@@ -103,7 +104,9 @@ class Preview:
     def odd_dates(self):
         """(name, day) of those so far from today that their year may be mistyped."""
         days = {"invoice date": self.invoice.invoiced_on, "delivery date": self.invoice.delivered_on}
-        return [(name, day) for name, day in days.items() if day and abs(day - timezone.localdate()) > HALF_A_YEAR]
+        return [
+            (name, day) for name, day in days.items() if day and abs(day - timezone.localdate()) > dates.HALF_A_YEAR
+        ]
 
     @cached_property
     def same_invoices(self):

@@ -18,6 +18,7 @@ from clusters.permissions.scope import PARTS, Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from clusters.schools.models import school_names
 from common import dates
+from common.facts import facts
 from common.search import searched
 from meetings.agenda.models import AgendaItem, Paper, View
 from meetings.answers.models import Answer
@@ -381,6 +382,11 @@ class Meeting(models.Model):
     def may_be_joined(self):
         """Whether someone who follows its link can still meet others there."""
         return not self.cancelled_at and not self.is_over
+
+    @property
+    def facts_shown(self):
+        """For its page and its pack: without a link at which nobody meets any more."""
+        return facts(self, but=[] if self.may_be_joined else ["join_link"])
 
     @property
     def is_open(self):

@@ -9,7 +9,6 @@ from clusters.models import Group
 from clusters.permissions.guard import requires
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
-from common.facts import facts
 from common.guards import signed_in
 from common.pages import form_page
 from common.pagination import page_of
@@ -104,7 +103,7 @@ def detail(request, meeting):
     is_large, may_move = len(rows) > MOST_MARKS, request.user.has_perm(Permission.MEETING_MOVE, meeting)
     context = {
         "meeting": meeting,
-        "facts": [fact for fact in facts(meeting) if fact.name != "join_link" or meeting.may_be_joined],
+        "facts": meeting.facts_shown,
         "agenda": Agenda(meeting, rows, request.user, may_arrange=may_move),
         "rows": rows,
         "schools": by_answer(rows),

@@ -28,7 +28,6 @@ from common.forms import (
 from common.hours import HoursMixin, read_hours
 from common.school_days import year_of
 from common.validators import refuse_unlikely
-from ledger.models import HALF_A_YEAR
 from meetings.decisions.forms import DecisionField, ask_which_decision
 from training.models import Course, Session
 
@@ -106,10 +105,10 @@ class CourseForm(forms.ModelForm):
         if day == self.initial.get("free_until"):
             return day
         refuse_unlikely(day)
-        if day < timezone.localdate() - HALF_A_YEAR:
+        if day < timezone.localdate() - dates.HALF_A_YEAR:
             raise ValidationError("Check the year: that day is long past")
         last = course.pk and course.sessions.order_by("ends_at").last()
-        if last and day > timezone.localdate(last.ends_at) + HALF_A_YEAR:
+        if last and day > timezone.localdate(last.ends_at) + dates.HALF_A_YEAR:
             raise ValidationError("Check the year: that day is long after the last session")
         return day
 

@@ -140,8 +140,8 @@ def commission(request, group):
 
 
 def _check_deadlines(form):
-    """A second page if schools are closed on a day that was just chosen for deciding, or for cancelling for free, or
-    if the year of the latter is unlikely."""
+    """A second page if schools are closed on a new decision date or last day to cancel for free, or if that last day
+    may have the wrong year."""
     course = form.instance
     days = [getattr(course, name) for name in ("decide_on", "free_until") if name in form.changed_data]
     closed, year = closures.page_to_check(course.schools(), *days), check_year("free_until")(form)

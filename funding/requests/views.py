@@ -105,7 +105,7 @@ def _budget_or_home(user, asks):
     return asks.budget if user.has_perm(Permission.FUNDING_VIEW, asks.budget) else "home"
 
 
-def _shown(request, saved, next_round, *, goes_there):
+def _request_and_panel(request, saved, next_round, *, goes_there):
     """For `shows`: the checksum of what was `saved`, and the day of the next panel if the request `goes_there` now."""
     now = f"{saved} {next_round and next_round.meets_on}"
     seen = request.POST.get("shown", now)
@@ -167,7 +167,7 @@ def _request_page(request, asks, *, lines, initial=None, seen=None, **page):
         preview=preview,
         budget=budget,
         next_round=next_round,
-        shows=_shown(request, saved, next_round, goes_there=not (is_urgent or is_draft or asks.round)),
+        shows=_request_and_panel(request, saved, next_round, goes_there=not (is_urgent or is_draft or asks.round)),
         **page,
     )
 

@@ -10,7 +10,6 @@ from contextlib import suppress
 from pypdf import PdfReader, PdfWriter
 
 from common import pdf, separate
-from common.facts import facts
 from common.storage import FileRefusedError, FilesAwayError
 
 logger = logging.getLogger(__name__)
@@ -79,8 +78,8 @@ def _count_pages(contents):
 def _hides_layers(reader):
     """A pack would show them: which layers are off isn't copied with the pages."""
     with suppress(KeyError):
-        at_first = reader.root_object["/OCProperties"]["/D"]
-        return at_first.get("/BaseState") == "/OFF" or len(at_first["/OFF"]) > 0
+        layers = reader.root_object["/OCProperties"]["/D"]
+        return layers.get("/BaseState") == "/OFF" or len(layers["/OFF"]) > 0
     return False
 
 
@@ -132,5 +131,5 @@ def _agenda(meeting, items, begins):
 
 
 def _facts(meeting):
-    shown = [(fact.label, fact.value) for fact in facts(meeting, but=[] if meeting.may_be_joined else ["join_link"])]
+    shown = [(fact.label, fact.value) for fact in meeting.facts_shown]
     return [("Cancelled", meeting.cancel_reason), *shown] if meeting.cancelled_at else shown

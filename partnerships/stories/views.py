@@ -115,14 +115,14 @@ def share_story(request, group):
 @requires(Permission.STORY_CHANGE, on=Story)
 def change_story(request, story):
     is_own, picture = story.shared_by == request.user, getattr(story, "picture", None)
-    may_reveal = is_own and picture and not story.is_public
+    may_publish = is_own and picture and not story.is_public
     return form_page(
         request,
         StoryForm(request.POST or None, instance=story, schools=members.member_schools_of(request.user, story.group)),
         lambda form: actions.change(form.instance, seen=form.seen, by=request.user),
         title="Change your story" if is_own else "Change the story",
         lead="Nobody gets an email." if is_own else "We’ll tell whoever shared it, unless they’ve left.",
-        warnings=[f"If you make it public, anyone can see its picture: {picture.shows}"] if may_reveal else [],
+        warnings=[f"If you make it public, anyone can see its picture: {picture.shows}"] if may_publish else [],
         # Its author can make it public, and must know what others wrote into it or added meanwhile.
         shows=(checksum(story.version, picture and picture.pk), HAS_CHANGED) if is_own else None,
         refusal=actions.AGREED_BY_TWO if hasattr(story, "help") else "",

@@ -10,7 +10,6 @@ from clusters.models import School
 from common import dates
 from common.editing import SharedForm
 from common.forms import DateField, FormLayout, PoundsField
-from ledger.models import HALF_A_YEAR
 from resources.contracts.models import DAY
 from resources.forms import ask_which_school
 from resources.models import Contract, ContractMember
@@ -66,14 +65,14 @@ class ContractForm(forms.ModelForm):
             self.instance.ends_on = cleaned["last_day"] + DAY
         return cleaned
 
-    def odd_days(self):
+    def year_warnings(self):
         """Warnings about a new day to give notice or to renew whose reminders would never come, or far too late."""
         said = []
         for name in "notice_on", "renews_on":
             day = name in self.changed_data and self.cleaned_data[name]
             if day and day < timezone.localdate():
                 said.append(f"{dates.day(day)} has passed, so nobody is reminded of it. Is the year right?")
-            elif day and day > self.instance.ends_on + HALF_A_YEAR:
+            elif day and day > self.instance.ends_on + dates.HALF_A_YEAR:
                 said.append(f"{dates.day(day)} is long after the contract’s last day. Is the year right?")
         return said
 

@@ -107,7 +107,7 @@ def record_contract(request, group):
         return {
             "title": "Check before you record the contract",
             "rows": [(fact.label, fact.value) for fact in facts(form.instance)],
-            "warnings": form.odd_days(),
+            "warnings": form.year_warnings(),
             "happens": [
                 "A school is in the contract once its head teacher or business manager joins",
                 *members.not_signed_up(asked),
@@ -175,7 +175,7 @@ def change_contract(request, contract):
             rows += [(each.school, f"{price} a year, instead of {pounds(each.together_pence)}") for each in dearer]
             happens.append("You can’t raise their prices again")
         happens.append("The schools will see this in their daily summary")
-        page = {"rows": rows, "warnings": form.odd_days(), "happens": happens}
+        page = {"rows": rows, "warnings": form.year_warnings(), "happens": happens}
         return (rows or page["warnings"]) and page | {"title": "Check before you change the contract"}
 
     return form_page(
