@@ -162,6 +162,15 @@ def budget_holders(schools):
     return list(dict.fromkeys(chain(*holders_of(BUDGET_HOLDERS, schools).values())))
 
 
+def schools_by_budget_holder(schools):
+    """{head teacher or business manager who joined: the short names of their schools among `schools`}."""
+    names = defaultdict(list)
+    for school, people in budget_holders_by_school(schools):
+        for person in people:
+            names[person].append(school.short_name)
+    return dict(names)
+
+
 def with_budget_holders(schools):
     """The ids of those of `schools` that have a head teacher or business manager who joined."""
     posts = Post.objects.current().accepted().filter(school__in=schools, job__in=BUDGET_HOLDERS)

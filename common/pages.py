@@ -10,6 +10,7 @@ from django.core.exceptions import ValidationError
 from django.forms import Form, Textarea
 from django.http import HttpResponseRedirect
 from django.shortcuts import redirect, render, resolve_url
+from django.utils.http import url_has_allowed_host_and_scheme
 
 from common import dates
 
@@ -186,6 +187,12 @@ def check_year(name):
         return warning and {"warnings": [warning], "template": "kit/form.html"}
 
     return check
+
+
+def next_page(request):
+    """The page of the portal that `?next=` names; empty if it names none."""
+    page = request.GET.get("next", "")
+    return page if page.startswith("/") and url_has_allowed_host_and_scheme(page, allowed_hosts=None) else ""
 
 
 def checksum(*values):

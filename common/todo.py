@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 
+from django.db.models import Case, When
 from django.utils import timezone
 
 from common import dates
@@ -72,3 +73,9 @@ def soonest(things):
 
     dated = sorted((thing for thing in things if thing.due_at), key=order)
     return [*dated, *(thing for thing in things if not thing.due_at)][:AT_MOST]
+
+
+def soonest_by(field):
+    """For `order_by`: the order of `soonest` by the day in `field`, so that the database returns the right few."""
+    today = timezone.localdate()
+    return Case(When(**{f"{field}__range": (today, today + timedelta(days=1))}, then=0), default=1), field, "pk"

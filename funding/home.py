@@ -6,7 +6,7 @@ from clusters.permissions.roles import roles_of
 from clusters.permissions.table import MONEY_MANAGERS, WHO_MAY, Permission
 from common import dates
 from common.money import pounds
-from common.todo import AT_MOST, ToDo, soonest
+from common.todo import ToDo, soonest
 from common.wording import count
 from funding.models import Budget, FundingRequest, Instalment, PanelMember, Round
 from funding.panel.seats import why_not_answered_by
@@ -68,7 +68,7 @@ def _run_by(user):
 def _to_answer(user, requests):
     """The schools of `requests` that disagree with a decision, if `user` can answer them."""
     requests = requests.to_answer().select_related("budget", "school", "disagreement", "decided_by")
-    for asks in requests.prefetch_related("partners", "votes").order_by("disagreement__answer_by", "pk")[:AT_MOST]:
+    for asks in requests.prefetch_related("partners", "votes").order_by("disagreement__answer_by", "pk"):
         if not why_not_answered_by(user, asks):
             text, due = f"{asks.school.short_name} disagrees with a decision", asks.disagreement.answer_by
             url = reverse("funding:answer_disagreement", args=[asks.pk])

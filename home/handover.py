@@ -52,7 +52,7 @@ def page_of(school, user):
         "notes": [post for post in former if post.note and former[0].ends_on - post.ends_on < ACTING_FOR],
         "to_do": to_do,
         "is_cut": len(to_do) == AT_MOST,
-        "waiting": sum(map(meetings.is_waiting, ahead.values())),
+        "waiting": sum(map(meetings.is_waiting, meetings.open_meetings(user).values())),
         "diary": diary[: person.DATES * 2],
         "decisions": Decision.objects.recent_for(user, *groups).with_groups()[:DECISIONS],
         "recharges": Recharge.objects.unpaid().payable_by([school]).for_listing(),

@@ -57,7 +57,7 @@ def _officer(user, areas):
 
 
 def _member(user, areas):
-    ahead = meetings.home.next_meetings(user)
+    ahead = meetings.home.open_meetings(user)
     questions = meetings.home.questions(user, ahead)
     polls = sorted(meetings.polls.home.cards_for(user), key=lambda each: each.press == "undo")
     groups = list(Group.objects.where(user, may=Permission.GROUP_SEE_PEOPLE).active().own_first(user)[: GROUPS + 1])
@@ -65,14 +65,14 @@ def _member(user, areas):
     # Governors also read what the cluster shares with their group; nobody else is looked up for it.
     roles = roles_for(user, may_read) if is_governor else roles_of(user)
     decisions = Decision.objects.recent_in(roles.places_with("group", may_read)).with_groups()
-    waiting = sum(meetings.home.is_waiting(replies) for replies in ahead.values())
+    waiting = sum(answer is None for replies in ahead.values() for answer in replies.values())
     return {
         "greeting": greeting(user),
         "today": timezone.localdate(),
         "questions": questions,
         "polls": polls,
         "waiting": waiting + sum(each.press != "undo" for each in polls),
-        "also_waiting": max(waiting - meetings.home.CARDS, 0),
+        "also_waiting": waiting - sum(question.answer is None for question in questions),
         "starts": {
             name: next((group for group in groups if user.has_perm(permission, group)), None)
             for name, permission in STARTS.items()

@@ -9,7 +9,7 @@ from clusters.permissions.table import MONEY_MANAGERS, Permission
 from clusters.schools.models import school_names
 from common.money import pounds
 from common.templatetags.kit import name_of
-from common.todo import AT_MOST, ToDo, soonest
+from common.todo import AT_MOST, ToDo, soonest, soonest_by
 from common.wording import count, possessive
 from ledger.models import Recharge, Share, SharedInvoice
 from ledger.payments.actions import asked_to_confirm
@@ -50,7 +50,7 @@ def from_decision(decision, user):
 def _to_agree(user):
     shares = Share.objects.where(user, may=Permission.SHARE_AGREE).asked().to_answer().for_listing()
     fields = ["net_pence", "vat_pence", "asked_pence", "school__type", "invoice__corrects", *OF_INVOICE]
-    for share in shares.only(*fields, *school_names("school"))[:AT_MOST]:
+    for share in shares.only(*fields, *school_names("school")).order_by(*soonest_by("invoice__answer_by"))[:AT_MOST]:
         invoice, cost = share.invoice, cost_of(share)
         text = f"Agree to spend {pounds(cost)}?"
         detail = f"{possessive(share.school.short_name)} share of {invoice}"
@@ -90,7 +90,7 @@ def _to_issue(user):
 def _to_pay(user):
     """What the person's own schools are to pay by a day."""
     schools = roles_of(user).places_with("school", BUDGET_HOLDERS)
-    recharges = Recharge.objects.unrecorded().due().payable_by(schools).order_by("due_on", "pk")
+    recharges = Recharge.objects.unrecorded().due().payable_by(schools).order_by(*soonest_by("due_on"))
     for recharge in recharges.select_related("invoice", *PARTIES).only(*OF_RECHARGE)[:AT_MOST]:
         text = f"Pay {recharge.left} to {name_of(recharge.payee)}"
         detail = f"{name_of(recharge.payer)} owes it for {recharge.invoice}"

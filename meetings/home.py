@@ -13,9 +13,9 @@ from meetings.attendance.register import asked_in_place_of
 from meetings.models import Decision, Followup, Meeting, Reply
 
 AHEAD = 20
-"""How many meetings a home page looks at."""
+"""How many meetings the dates of a home page show."""
 CARDS = 3
-"""How many of them it asks about at a time: each with the answers of all its schools."""
+"""How many it asks about at a time: each with the answers of all its schools."""
 
 
 def next_meetings(user, *, at_most=AHEAD):
@@ -23,6 +23,12 @@ def next_meetings(user, *, at_most=AHEAD):
     they can still answer. Without those of groups whose papers they may only read. Two queries."""
     meetings = Meeting.objects.concerning(user, to_read=False).upcoming().for_listing()
     return replies_to(list(meetings[:at_most]), user)
+
+
+def open_meetings(user):
+    """The same for every meeting that the person's schools can still answer, however far ahead. Two queries."""
+    meetings = Meeting.objects.concerning(user, to_read=False).filter(group__in=list(roles_of(user).seats))
+    return replies_to(list(meetings.open().for_listing()), user)
 
 
 def replies_to(meetings, user):
@@ -53,7 +59,7 @@ def unanswered(meetings, user):
 def questions(user, meetings):
     """The first Questions that wait for the person's reply, the next meeting first; after them those that they answered
     a few minutes ago, so that they see what they said; booking a meeting answers it too, and needs no such word.
-    `meetings`: as `next_meetings` gives them."""
+    `meetings`: as `open_meetings` gives them."""
 
     def is_just_given(answer):
         return answer and answer.was_just_given_by(user)
@@ -68,7 +74,7 @@ def questions(user, meetings):
 
 def waiting_for_reply(user):
     """The first Questions that wait for the person's reply. One that moved waits again."""
-    return [question for question in questions(user, next_meetings(user)) if question.answer is None]
+    return [question for question in questions(user, open_meetings(user)) if question.answer is None]
 
 
 def waiting_for(user):

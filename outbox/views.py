@@ -13,6 +13,8 @@ from outbox.delivery import UNSUBSCRIBE
 from outbox.models import Email
 from outbox.tokens import read_token
 
+MOST_FAILED = 100
+
 
 @signed_in
 def listing(request):
@@ -36,7 +38,9 @@ def sent(request):
     """The emails that went out because of what this person did; those that failed come first."""
     emails = Email.objects.sent_by(request.user)
     page = newest_first(emails.for_listing(), request)
-    return render(request, "outbox/sent.html", {"page": page, "failed": emails.failed_for_listing()[:100]})
+    failed = list(emails.failed_for_listing()[: MOST_FAILED + 1])
+    context = {"page": page, "failed": failed[:MOST_FAILED], "more_failed": len(failed) > MOST_FAILED}
+    return render(request, "outbox/sent.html", context)
 
 
 @require_POST

@@ -56,7 +56,7 @@ def _uses(user):
     """Bookings and cover that are over: how much was it? Then the other school confirms that."""
     bookings = Booking.objects.to_agree(user).select_related("resource", "school", "stated_for")
     for booking in bookings.only(*OF_USE, "resource__name")[:AT_MOST]:
-        yield _use(booking, str(booking.resource), "resources:used", booking.school)
+        yield _use(booking, f"{booking.resource} for {booking.school.short_name}", "resources:used", booking.school)
     requests = CoverRequest.objects.to_agree(user).select_related("school", "lender", "stated_for")
     for cover in requests.only(*OF_USE, *school_names("lender"))[:AT_MOST]:
         yield _use(cover, f"Cover at {cover.school.short_name}", "resources:confirm_cover", cover.lender)

@@ -147,3 +147,17 @@ def test_the_last_day_to_cancel_a_new_course_for_free(cast, sign_in, day):
     asked = submit(sign_in(cast.organiser), "training:commission", cast.cluster.slug, **typed)
 
     assert (QUESTION in words(asked), Course.objects.exists()) == (True, False)
+
+
+def test_the_first_day_of_a_partner(cast, sign_in):
+    client, typed = (
+        sign_in(cast.officer),
+        {"name": "Hill College", "kind": "college", **day_in("starts_on", LAST_APRIL)},
+    )
+    added = cast.cluster.memberships.filter(school__name="Hill College")
+
+    asked = submit(client, "clusters:add_partner", cast.cluster.slug, **typed)
+
+    assert (QUESTION in words(asked), added.exists()) == (True, False)
+    press(client, asked)
+    assert added.get().starts_on == LAST_APRIL

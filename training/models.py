@@ -311,6 +311,10 @@ class Course(models.Model):
     def get_absolute_url(self):
         return reverse("training:detail", args=[self.pk])
 
+    def url_for(self, school):
+        """Its page with the places of `school`, for someone who books for several."""
+        return f"{self.get_absolute_url()}?school={school.pk}"
+
     @property
     def groups(self):
         """Its own, which runs it, and those that are invited too."""

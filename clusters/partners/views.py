@@ -9,7 +9,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from clusters.permissions.two_step import as_strict_as
 from common import dates
-from common.pages import form_page
+from common.pages import check_year, form_page
 
 
 @as_strict_as(Permission.GROUP_INVITE_PEOPLE)
@@ -34,6 +34,7 @@ def add_partner(request, group):
             "Until someone there signs up, it’s a member in name only: it can’t answer or agree a cost",
         ],
         refusal=group.why_closed,
+        check=check_year("starts_on"),
         button="Add it",
         done=done,
         back=group.members_url,

@@ -24,7 +24,7 @@ from clusters.permissions.table import (
     job_name,
 )
 from common import dates
-from common.pages import form_page
+from common.pages import form_page, next_page
 from common.wording import has_last_name
 
 
@@ -278,6 +278,6 @@ def term(request, post):
         button="Save the term of office",
         refusal=f"This term ended on {dates.day(post.last_day)}. Invite them again." if post.is_over else "",
         done="The term of office is saved.",
-        back=reverse("clusters:people", args=[post.school_id]),
-        back_name="People and roles",
+        back=next_page(request) or reverse("clusters:people", args=[post.school_id]),
+        back_name="Governor groups" if next_page(request) else "People and roles",
     )

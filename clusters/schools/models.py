@@ -175,7 +175,7 @@ class SchoolQuerySet(ScopedQuerySet):
             return self.schools().filter(by_urn | Q(register_number=number))
         if start := postcode(typed):
             near = self.schools().filter(postcode__startswith=start)
-            return near.order_by(CLOSED_LAST, "postcode", "name", "urn")
+            return near.order_by(CLOSED_LAST, "postcode", "name", "urn", "pk")
         return self.named_like(typed)
 
     def mentioned_in(self, typed):
@@ -195,7 +195,7 @@ class SchoolQuerySet(ScopedQuerySet):
         fits, likeness = name_match(name)
         found = self.schools().alias(bare_names=BARE_NAMES).filter(fits)
         whole_likeness = TrigramSimilarity("names", searchable(name))
-        return found.order_by(likeness.desc(), CLOSED_LAST, whole_likeness.desc(), "name", "urn")
+        return found.order_by(likeness.desc(), CLOSED_LAST, whole_likeness.desc(), "name", "urn", "pk")
 
 
 def current_clusters():
@@ -328,7 +328,7 @@ class School(models.Model):
     objects = SchoolQuerySet.as_manager()
 
     class Meta:
-        ordering = ["name", "urn"]
+        ordering = ["name", "urn", "pk"]  # only England has URNs
         indexes = [
             GinIndex(OpClass("names", "gin_trgm_ops"), name="school_names_trgm"),
             GinIndex(OpClass(BARE_NAMES, "gin_trgm_ops"), name="school_bare_names_trgm"),

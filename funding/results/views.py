@@ -120,7 +120,8 @@ def _worked(request, authority, group=None):
     reviews = reviews_in(authority, group, **wanted)
     read = readable(reviews, group)
     # Whoever searches for words learns nothing about what they can't read.
-    return {"search": form, "kinds": kinds_of(read if wanted.get("q") else reviews, group), "reviews": read[:SHOWN]}
+    kinds = kinds_of(read if wanted.get("q") else reviews, group)
+    return {"search": form, "kinds": kinds, "reviews": read[:SHOWN], "has_more_reviews": len(read) > SHOWN}
 
 
 @requires(Permission.AREA_RUN, on=LocalAuthority)

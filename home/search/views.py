@@ -4,7 +4,7 @@ from django.shortcuts import render
 from django.utils.http import urlencode
 
 from common.guards import signed_in
-from home.search.results import Search
+from home.search.results import MOST_SCHOOLS, Search
 
 STEP, MOST = 10, 200
 
@@ -30,6 +30,7 @@ def search(request):
             (label, "?" + urlencode(asked | {"only": kind}), of_kind, kind == only) for kind, label, of_kind in kinds
         ],
         "more": min(number - show, STEP) if show < MOST else 0,
+        "is_cut": number > show or (only in ("", "Schools") and found.numbers.get("Schools") == MOST_SCHOOLS),
         "more_url": "?" + urlencode(asked | {"only": only, "show": show + STEP}) + f"#result-{show + 1}",
     }
     return render(request, "home/search/search.html", context)

@@ -40,6 +40,7 @@ def list_(request):
         "owes": owes,
         "not_listed": owes - sum(to_pay),
         "lists_all_due": len(to_pay) < AT_MOST,
+        "at_most": AT_MOST,
     }
     return render(request, "ledger/lists/list.html", context)
 

@@ -147,6 +147,7 @@ def _tabs(request, tabs, recharges, url, own=(), group=None):
         page=page,
         may_act=may_act,
         ticked=form["recharge"].value() or at_first,
+        invoice_goes_on=page.has_next() and page[-1] in asked_for,
         bank_file=BankFileForm(),
         url=url,
         own=own,

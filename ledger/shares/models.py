@@ -82,7 +82,7 @@ class LineQuerySet(ScopedQuerySet):
     def by_member(self):
         """With the school, by name; partners last."""
         is_partner = Case(When(school__kind=School.Kind.SCHOOL, then=0), default=1)
-        return self.select_related("school").order_by(is_partner, "school__name", "school__urn")
+        return self.select_related("school").order_by(is_partner, "school")
 
 
 class Line(models.Model):

@@ -11,7 +11,7 @@ from django.views.decorators.cache import never_cache
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.guards import public
-from common.pages import checksum, form_page, press
+from common.pages import answered_before, checksum, form_page, press
 from common.pagination import id_in
 from common.typed import what_was_typed
 from documents.views import download
@@ -53,6 +53,8 @@ def arrange(request, meeting):
     """Accept the item whose button was pressed, or move it to the next meeting."""
     if pressed := id_in(request.POST.get("accept") or request.POST.get("put_off", "")):
         item = next((each for each in meeting.agenda.all() if each.pk == pressed), None)
+        if not item and answered_before(request):
+            return redirect(meeting)
         if not item:
             messages.warning(request, "That item has already been moved or removed.")
         elif "accept" not in request.POST:

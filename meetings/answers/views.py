@@ -7,7 +7,6 @@ from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.shortcuts import redirect, render
 from django.urls import reverse
-from django.utils.http import url_has_allowed_host_and_scheme
 from django.views.decorators.cache import never_cache
 from django_htmx.http import HttpResponseClientRefresh
 
@@ -15,7 +14,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
 from common.guards import public
-from common.pages import form_page, press
+from common.pages import form_page, next_page, press
 from meetings.answers import actions
 from meetings.answers.forms import SubstituteForm
 from meetings.answers.links import read_link
@@ -119,9 +118,7 @@ def _asked(request, meeting):
     """(the Question about the school ?school=, the card to return to on the page ?next=)."""
     questions = questions_for(request.user, answers_to([meeting]))
     question = next((each for each in questions if str(each.school.pk) == request.GET.get("school")), None)
-    page = request.GET.get("next", "")
-    if not question or not page.startswith("/") or not url_has_allowed_host_and_scheme(page, allowed_hosts=None):
-        page = meeting.get_absolute_url()
+    page = (question and next_page(request)) or meeting.get_absolute_url()
     return question, f"{page}#{question.id}" if question else page
 
 

@@ -39,11 +39,20 @@ def take(content):
     elif found:
         reply = replace(found, made_at=min(found.made_at, timezone.now()))
         questions = read_reply_address(reply.sent_to)
-        for question in questions:
+        for question in _accepted(questions) if reply.status == "ACCEPTED" else questions:
             if str(question.meeting.uid) == reply.uid and question.meeting.is_open:
                 _keep(reply, question)
         if not questions:
             _pass_on(reply)
+
+
+def _accepted(questions):
+    """Those of one person's `questions` that Accept answers. If they said for one school that they aren't coming, and
+    may still come for another, that answer stands."""
+    own = [each for each in questions if each.answer and each.answer.given_by_id == each.person.pk]
+    away = [each for each in own if each.answer.choice != Answer.Choice.COMING]
+    may_come = any(each.answer is None for each in questions) or len(away) < len(own)
+    return [each for each in questions if each not in away] if may_come else questions
 
 
 def _read(content):

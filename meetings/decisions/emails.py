@@ -67,12 +67,17 @@ def corrected(decision, before, schools, *, by):
 def _ask(template, decision, schools, *, line_for_others, must_act=False, by, **context):
     meeting, invited = decision.meeting, invited_to(decision.meeting)
     asked = _schools_by_person(invited, schools)
+
+    def each(person):
+        links = [(school, reply_link(decision, school, person)) for school in asked[person]]
+        return {"links": links, "schools": listed([school.short_name for school in asked[person]])}
+
     outbox.send(
         template,
         to=asked,
         about=decision,
         by=by,
-        each=lambda person: {"links": [(school, reply_link(decision, school, person)) for school in asked[person]]},
+        each=each,
         meeting=meeting,
         decision=decision,
         **context,

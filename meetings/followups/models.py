@@ -12,6 +12,7 @@ from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from common import dates
 from common.search import searched
+from common.todo import soonest_by
 
 FRESH = timedelta(minutes=10)
 
@@ -52,7 +53,7 @@ class FollowupQuerySet(ScopedQuerySet):
         """What `user` has to do, and what they ticked off a few minutes ago, so that they can undo it."""
         is_open = Q(done_at__isnull=True, dropped_at__isnull=True)
         mine = self.announced().filter(owner=user).filter(is_open | Q(done_at__gt=timezone.now() - FRESH))
-        return mine.select_related("meeting__group", "passed_on_by").order_by("due_on", "pk")
+        return mine.select_related("meeting__group", "passed_on_by").order_by(*soonest_by("due_on"))
 
 
 class Followup(models.Model):

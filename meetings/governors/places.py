@@ -82,8 +82,8 @@ def places(authority, *, group=None, only="", sort=""):
     )
     if only:
         rows = rows.filter(**{f"is_{only}": True})
-    by_school = ["school__name", "school__urn", "group__name"]
-    needs = ["-is_vacant", "-is_silent", "-is_ending", "group__name", "school__name", "school__urn"]
+    by_school = ["school", "group__name", "pk"]
+    needs = ["-is_vacant", "-is_silent", "-is_ending", "group__name", "school", "pk"]
     of_group = ["group__name", "group__slug", "group__seats"]
     of_school = ["school__authority", "school__register_number"]
     rows = rows.select_related("group", "school").only(*of_group, *of_school, *school_names("school"))

@@ -4,6 +4,7 @@ from clusters import members
 from clusters.permissions.people import people_with
 from clusters.permissions.table import Permission, Role
 from common import dates
+from common.wording import listed
 from outbox import actions as outbox
 from partnerships.audits.models import ENOUGH_ANSWERS
 
@@ -25,7 +26,8 @@ def reminder(audit):
     answered = {answer.school for answer in audit.answers.for_listing()}
     silent = [school for school in members.member_schools(audit.group) if school not in answered]
     by = audit.opened_by if audit.opened_by.has_perm(Permission.PARTNERSHIP_LEAD, audit) else None  # they may have left
-    _ask(audit, to=members.budget_holders(silent), by=by, is_reminder=True)
+    names = members.schools_by_budget_holder(silent)
+    _ask(audit, to=names, by=by, is_reminder=True, each=lambda reader: {"silent": listed(names[reader])})
 
 
 def last_day_changed(audit, *, by):

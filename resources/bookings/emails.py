@@ -155,7 +155,7 @@ def resource_changed(resource, news, *, by):
     """Each other school that has booked it, with a link to its next booking."""
     coming = Booking.objects.to_cancel_with(resource).exclude(school=resource.owner).for_guard().order_by("-starts_at")
     for booking in {booking.school_id: booking for booking in coming}.values():
-        line = f"{by} changed what you booked: {news}"
+        line = f"{by} changed what {booking.school.short_name} booked: {news}"
         outbox.tell(line, to=borrowers(booking), about=resource, url=booking.get_absolute_url(), must_act=True, by=by)
 
 

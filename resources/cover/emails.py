@@ -11,7 +11,7 @@ from clusters.permissions.table import Role
 from common import dates
 from common.facts import facts
 from common.links import absolute
-from common.wording import cut
+from common.wording import cut, listed
 from meetings.terms import closures
 from outbox import actions as outbox
 from outbox.models import Email, Text
@@ -40,8 +40,12 @@ def schools_asked_again(cover):
 
 def asked(cover, schools, *, is_again=False, by):
     """Ask `schools` for someone. `is_again`: the school that had accepted can't send anyone after all."""
-    people, link = members.budget_holders(schools), partial(answer_link, cover)
-    _send("asked", cover, to=people, by=by, is_again=is_again, each=lambda reader: {"answer_url": link(reader)})
+    people, link = members.schools_by_budget_holder(schools), partial(answer_link, cover)
+
+    def each(reader):
+        return {"answer_url": link(reader), "schools": listed(people[reader])}
+
+    _send("asked", cover, to=people, by=by, is_again=is_again, each=each)
     _text(f"{_name(cover.school)} needs cover: {cover}. Can you send someone?", cover, to=people, link=link, by=by)
 
 

@@ -1,5 +1,7 @@
 """Someone presses the button of a page that was opened before something changed."""
 
+import re
+
 import pytest
 from django.urls import reverse
 
@@ -7,7 +9,7 @@ from meetings.agenda import actions as agenda
 from meetings.answers.links import answer_link
 from meetings.models import AgendaItem, ConfidentialPart, Meeting, View
 from tests import factories
-from tests.pages import pages_in, press, submit, words
+from tests.pages import pages_in, press, submit, text, words
 
 page = pages_in("meetings")
 TYPED = "We have thought about this for a long time"
@@ -84,3 +86,15 @@ def test_whoever_is_no_longer_a_reader_can_copy_what_they_typed_and_no_more(cast
     sent = press(client, opened, text=TYPED)
 
     assert (sent.status_code, TYPED in words(sent), "Heard since" in words(sent)) == (404, True, False)
+
+
+def test_keeping_a_suggestion_for_next_time_twice_gives_no_warning(cast, sign_in, meeting):
+    factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2027-03-01")
+    item, client = agenda.add(AgendaItem(meeting=meeting, text="Buses"), by=cast.member), sign_in(cast.organiser)
+    form = text(client.get(meeting.get_absolute_url())).partition(page("arrange", meeting))[2].partition("</form>")[0]
+    sent = {"put_off": item.pk, "form_key": re.search(r'name="form_key" value="(.+?)"', form)[1]}
+
+    client.post(page("arrange", meeting), sent)
+    said = words(client.post(page("arrange", meeting), sent, follow=True))
+
+    assert ("“Buses” is now on the agenda of" in said, "already been moved" in said) == (True, False)

@@ -28,11 +28,15 @@ def test_a_booking_waits_for_the_owners_leaders(cast, booking, now):
     assert waiting(cast.lender) == []
     now.move_to(booking.ends_at)
     day = "Thursday 14 January"
-    assert waiting(cast.lender) == [ToDo("Minibus: how much was it?", day, "Enter", used, about=cast.moss_bank)]
+    assert waiting(cast.lender) == [
+        ToDo("Minibus for Moss Bank: how much was it?", day, "Enter", used, about=cast.moss_bank)
+    ]
     assert waiting(cast.sbm) == []
     uses.state(booking, quantity=2, by=cast.lender)
     assert waiting(cast.lender) == []
-    assert waiting(cast.sbm) == [ToDo("Minibus: was it 2 hours?", day, "Confirm", used, about=cast.brook_lane)]
+    assert waiting(cast.sbm) == [
+        ToDo("Minibus for Moss Bank: was it 2 hours?", day, "Confirm", used, about=cast.brook_lane)
+    ]
     uses.state(booking, quantity=2, by=cast.sbm)
     assert waiting(cast.sbm) == waiting(cast.lender) == []
 

@@ -126,7 +126,7 @@ def test_whoever_booked_hears_that_it_is_something_else_now(cast, sign_in, minib
 
     submit(lender, "resources:change", minibus.pk, name="Car", shared_with=[cast.cluster.pk])
 
-    assert news_to(cast.sbm)[-1].endswith("changed what you booked: “Name” is now Car")
+    assert news_to(cast.sbm)[-1].endswith("changed what Moss Bank booked: “Name” is now Car")
 
 
 def test_a_request_for_more_money_is_announced_again(cast, sign_in, news_to):

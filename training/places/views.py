@@ -55,7 +55,8 @@ def reserve(request, course):
         button="Reserve" if course.left else "Join the waiting list",
         refusal=refusal,
         done=lambda places: _what_came_of_it(row.school, places),
-        back=course,
+        back=course.url_for(row.school),
+        back_name=course,
         course=course,
     )
 
@@ -108,7 +109,7 @@ def names(request, course):
         happens=[course.terms_of_cancelling] if row.held < len(form.places) else [],
         refusal=course.why_closed or (refusal if course.opened_at else BEING_PREPARED),
         done=lambda places: _who_goes(places, course, row.school),
-        back=f"{course.get_absolute_url()}?school={row.school.pk}",
+        back=course.url_for(row.school),
         back_name=course,
         shows=(course.price_and_terms, NEW_TERMS),
         template="training/places/names.html",
@@ -216,6 +217,7 @@ def cancel(request, place):
         stops=True,
         refusal=actions.why_not_cancelled(place, by=request.user),
         done=lambda _: f"{done} {still_pays}" if place.still_pays else done,
-        back=place.course,
+        back=place.course.url_for(place.school),
+        back_name=place.course,
         may_go_back=request.user.has_perm(Permission.COURSE_VIEW, place.course),
     )

@@ -61,7 +61,8 @@ def _offer(request, place, *, offers, label, happens, refusal, **page):
         happens=["They get an email if they’ve signed up. Nothing changes unless they accept", *happens],
         refusal=actions.why_not_offered(place) or refusal,
         done=str,
-        back=place.course,
+        back=place.course.url_for(place.school),
+        back_name=place.course,
         **page,
     )
 

@@ -31,8 +31,8 @@ def test_an_organisation_is_added_by_name_or_from_the_list(cast, organiser):
     west = factories.partner("West College", area=cast.ashworth)
     assert "There’s already an organisation with this name" in add(name="west college", kind="college")
     assert "West College is in North cluster." in add(organisation=west.pk)
-    later = add(name="New College", kind="college", starts_on_year=2027)
-    assert "New College joins North cluster on Tuesday 23 November 2027." in later
+    later = add(name="New College", kind="college", starts_on_month=2, starts_on_year=2027)
+    assert "New College joins North cluster on Tuesday 23 February 2027." in later
     assert "already in North cluster, or has been invited" in add(organisation=west.pk)
 
 
@@ -243,6 +243,6 @@ def test_an_organisation_that_gave_notice_can_be_added_again(cast, organiser):
     page = organiser.get(reverse("clusters:add_partner", args=[cast.cluster.slug]))
     assert "West College" in text(page)
 
-    added = press(organiser, page, organisation=college.pk, starts_on_year=2027)
+    added = press(organiser, press(organiser, page, organisation=college.pk, starts_on_year=2027))
 
     assert "West College joins North cluster on Tuesday 23 November 2027." in words(added)

@@ -572,3 +572,29 @@ def test_a_bounced_invitation_is_forgotten_once_it_has_gone_to_a_new_address(cas
     deliver()
 
     assert not Email.objects.failed()
+
+
+@pytest.mark.parametrize("for_the_first", [None, COMING])
+@pytest.mark.parametrize(("choice", "substitute"), [(CANT_COME, None), (SENDING, "Sam Fox")])
+def test_accept_leaves_what_someone_said_for_their_other_school(
+    cast, meeting, pressed, now, for_the_first, choice, substitute
+):
+    factories.post(cast.member, cast.ferndale)
+    answer(meeting, cast.ferndale, choice=choice, substitute=substitute, by=cast.member)
+    if for_the_first:
+        answer(meeting, cast.moss_bank, choice=for_the_first, by=cast.member)
+    now.shift(timedelta(minutes=2))
+
+    replies.take(pressed(cast.member))
+
+    assert given() == {"Moss Bank": COMING, "Ferndale": choice}
+
+
+def test_accept_takes_back_a_no_that_was_for_all_of_ones_schools(cast, meeting, pressed, now):
+    factories.post(cast.member, cast.ferndale)
+    replies.take(pressed(cast.member, "DECLINED"))
+    now.shift(timedelta(minutes=2))
+
+    replies.take(pressed(cast.member))
+
+    assert given() == {"Moss Bank": COMING, "Ferndale": COMING}
