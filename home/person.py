@@ -72,7 +72,7 @@ def _member(user, areas):
         "questions": questions,
         "polls": polls,
         "waiting": waiting + sum(each.press != "undo" for each in polls),
-        "also_waiting": waiting - sum(question.answer is None for question in questions),
+        "also_waiting": max(sum(map(meetings.home.is_waiting, ahead.values())) - meetings.home.CARDS, 0),
         "starts": {
             name: next((group for group in groups if user.has_perm(permission, group)), None)
             for name, permission in STARTS.items()

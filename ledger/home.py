@@ -82,7 +82,7 @@ def _to_issue(user):
     for invoice in [each for each in late if each not in agreed and not each.has_question][:AT_MOST]:
         text, url = f"{invoice}: not every school has replied", invoice.shares_url
         yield ToDo(text, str(invoice.group), "See who", url, invoice.answer_by, invoice.group)
-    for invoice in agreed[:AT_MOST]:
+    for invoice in agreed:
         text, url = f"{invoice}: issue the recharges", reverse("ledger:issue", args=[invoice.pk])
         yield ToDo(text, str(invoice.group), "Issue", url, invoice.answer_by, invoice.group)
 

@@ -46,10 +46,13 @@ def _help(user):
                 yield ToDo(f"{offer.title}: is this right?", f"Written by {offer.written_for}", "Read", url)
         elif asked.school in own and offer.offered_at:
             text = f"{offer.school.short_name} can help with {asked.topic}"
-            yield ToDo(text, "You asked for help", "See", asked.get_absolute_url(), about=offer.school)
+            yield ToDo(
+                text, f"{asked.school.short_name} asked for help", "See", asked.get_absolute_url(), about=offer.school
+            )
         elif offer.school in own and not offer.offered_at:
             text = f"Can you help with {asked.topic}?"
-            yield ToDo(text, f"{asked.school.short_name} asks you", "Reply", url, asked.last_day, asked.school)
+            detail = f"{asked.school.short_name} asks {offer.school.short_name}"
+            yield ToDo(text, detail, "Reply", url, asked.last_day, asked.school)
 
 
 def _fees(user):

@@ -6,7 +6,7 @@ from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
 from clusters.permissions.table import MONEY_MANAGERS, Permission
 from clusters.schools.models import school_names
 from common import dates
-from common.todo import AT_MOST, ToDo, soonest
+from common.todo import AT_MOST, ToDo, soonest, soonest_by
 from ledger.models import SharedInvoice
 from resources.models import Booking, Contract, CoverRequest, SharingSchool
 
@@ -89,7 +89,7 @@ def _contracts(user):
         .open()
         .filter(about__startswith="resources.contract:", corrects=None)
     )
-    invoices = invoices.filter(invoice_reference="").select_related("group").order_by("answer_by", "pk")
+    invoices = invoices.filter(invoice_reference="").select_related("group").order_by(*soonest_by("answer_by"))
     for invoice in invoices.only("title", "supplier", "answer_by", "group__name")[:AT_MOST]:
         text, url = f"{invoice}: check the supplier’s invoice", reverse("ledger:change", args=[invoice.pk])
         yield ToDo(text, invoice.supplier, "Check", url, invoice.answer_by, invoice.group)

@@ -11,7 +11,7 @@ from clusters.permissions.roles import BUDGET_HOLDERS, roles_for, roles_of
 from clusters.permissions.table import WHO_MAY, Permission
 from clusters.schools.models import school_names
 from common.diary import Entry
-from common.todo import AT_MOST, ToDo, soonest
+from common.todo import AT_MOST, ToDo, soonest, soonest_by
 from common.wording import count
 from training.models import Course, Event, Place, Session, Swap
 
@@ -113,7 +113,7 @@ def _courses(run):
     """Courses that the person has to `run`, shortly before their decision date and after it."""
     courses = run.undecided(by=timezone.localdate() + AHEAD)
     courses = courses.select_related("group").only("title", "decide_on", "group__name").with_end()
-    for course in courses.order_by("decide_on", "pk")[:AT_MOST]:
+    for course in courses.order_by(*soonest_by("decide_on"))[:AT_MOST]:
         text, group = f"{course}: {'did it take place' if course.is_over else 'is it going ahead'}?", course.group
         yield ToDo(text, str(group), "Decide", course.get_absolute_url(), course.decide_on, group)
 

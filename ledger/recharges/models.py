@@ -200,13 +200,13 @@ class RechargeQuerySet(ScopedQuerySet):
 
     def for_ticking(self, first_invoice=None):
         """The same, and the schools of one shared invoice by name, as one looks for them. Those of `first_invoice`, an
-        id, come before all others until their payment is recorded."""
+        id, come before all others, and of them those that nobody has recorded as paid."""
         names = [
             Coalesce(NullIf(f"{school}__local_name", Value("")), f"{school}__name")
             for school in ("debtor_school", "creditor_school")
         ]
-        to_record = Q(invoice=first_invoice) & ~Q(left_pence=F("to_confirm_pence"))
-        first = [Case(When(to_record, then=0), default=1)] if first_invoice else []
+        recorded = When(invoice=first_invoice, left_pence=F("to_confirm_pence"), then=1)
+        first = [Case(recorded, When(invoice=first_invoice, then=0), default=2)] if first_invoice else []
         return self.for_listing().order_by(*first, F("due_on").asc(nulls_last=True), "invoice_id", *names, "pk")
 
     def locked(self, recharge):

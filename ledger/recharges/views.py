@@ -124,6 +124,7 @@ def _tabs(request, tabs, recharges, url, own=(), group=None):
     asked_for = [row for row in may_act if row.invoice_id == invoice]
     if request.GET.get("payer") == "fund":
         asked_for = [row for row in asked_for if not is_member(row.payer)]
+    invoice_goes_on = page.has_next() and page[-1] in asked_for
     at_first = [str(row.pk) for row in (may_act if ticks_all else asked_for)]
 
     def mark_as_paid(form):
@@ -140,14 +141,14 @@ def _tabs(request, tabs, recharges, url, own=(), group=None):
         mark_as_paid,
         title="Who owes what",
         done=marked_as_paid,
-        back=here,
+        back=request.get_full_path() if invoice_goes_on else here,
         template="ledger/recharges/owed.html",
         tabs=tabs,
         tab=tab,
         page=page,
         may_act=may_act,
         ticked=form["recharge"].value() or at_first,
-        invoice_goes_on=page.has_next() and page[-1] in asked_for,
+        invoice_goes_on=invoice_goes_on,
         bank_file=BankFileForm(),
         url=url,
         own=own,

@@ -39,20 +39,12 @@ def take(content):
     elif found:
         reply = replace(found, made_at=min(found.made_at, timezone.now()))
         questions = read_reply_address(reply.sent_to)
-        for question in _accepted(questions) if reply.status == "ACCEPTED" else questions:
+        may_come = any(not each.answer or each.answer.choice == Answer.Choice.COMING for each in questions)
+        for question in questions:
             if str(question.meeting.uid) == reply.uid and question.meeting.is_open:
-                _keep(reply, question)
+                _keep(reply, question, may_come=may_come)
         if not questions:
             _pass_on(reply)
-
-
-def _accepted(questions):
-    """Those of one person's `questions` that Accept answers. If they said for one school that they aren't coming, and
-    may still come for another, that answer stands."""
-    own = [each for each in questions if each.answer and each.answer.given_by_id == each.person.pk]
-    away = [each for each in own if each.answer.choice != Answer.Choice.COMING]
-    may_come = any(each.answer is None for each in questions) or len(away) < len(own)
-    return [each for each in questions if each not in away] if may_come else questions
 
 
 def _read(content):
@@ -81,9 +73,10 @@ def _other_address(reply, person):
     return "" if reply.attendee == person.email else reply.attendee[:100]
 
 
-def _keep(reply, question):
-    """Answer for one school of whoever replied."""
+def _keep(reply, question, *, may_come):
+    """Answer for one school of whoever replied. `may_come`: any of their schools is coming, or hasn't answered."""
     given, meeting = question.answer, question.meeting
+    said_not_coming = given and given.given_by_id == question.person.pk and given.choice != Answer.Choice.COMING
     other_address = _other_address(reply, question.person)
     if reply.comment:
         emails.commented(question, reply.comment, address=other_address)
@@ -100,6 +93,8 @@ def _keep(reply, question):
         pass  # they clear their own diary, and have said who comes instead
     elif given and given.choice == Answer.Choice.SENDING and other_address:
         emails.answered_from(question, other_address, reply.status)  # probably the substitute, but perhaps an alias
+    elif said_not_coming and may_come and reply.status == "ACCEPTED":
+        pass  # they accept for their other school
     elif reply.status == "TENTATIVE" and not (given and given.given_at >= reply.made_at):
         emails.undecided(question)
     elif reply.status in CHOICES:

@@ -67,7 +67,7 @@ def ask_for_help(request, group):
         lead=f"For {school}. Only the schools that you choose see it.",
         check=lambda form: {
             "title": "Check before you ask",
-            "lead": "",
+            "lead": f"For {school}.",
             "rows": [
                 ("Help with", form.instance.theme),
                 ("What would help", form.cleaned_data["text"]),

@@ -47,7 +47,7 @@ def booking_page(request, resource):
         errors.clear()  # whoever only looks has made no mistake yet
     if booking.starts_at:
         booking.copy_terms()
-    both = [*([booking.school] if booking.school_id else schools[:1]), resource.owner]
+    both = [*([booking.school] if booking.school_id else schools), resource.owner]
     asked = dates.in_london(booking.starts_at).date() if booking.starts_at else dates.day_in(sent.get("week"))
     known = closures.terms_of(both)
     day, closed = _first_day(resource, both, asked, known)

@@ -285,7 +285,9 @@ def leave_contract(request, member):
             follows = "The group’s organisers are told what’s still owed, and add a shared invoice for it"
         return {
             "title": "Check before you leave",
+            "lead": "",
             "rows": [
+                ("School", school),
                 ("Your school’s last day", dates.day(last_day)),
                 ("Still owed for days not yet invoiced", contract.plus_vat(owed)),
             ],
@@ -302,6 +304,7 @@ def leave_contract(request, member):
         LeaveForm(request.POST or None),
         lambda form: actions.leave(member, **form.cleaned_data, by=request.user),
         title=f"Leave “{contract}”",
+        lead=f"For {school}.",
         happens=[LEAVING_EARLY.format(dates.day(contract.last_day))],
         check=check,
         stops=True,

@@ -197,7 +197,7 @@ def _offer(request, cover, person, *, then):
         form,
         lambda form: actions.accept(cover, **form.answer, by=person) and redirect(then),
         title=f"Cover at {cover.school}",
-        rows=_rows(cover) + ([("Sent by", schools[0])] if len(own) > len(schools) == 1 else []),
+        rows=_rows(cover) + ([("You’re answering for", schools[0])] if len(own) > len(schools) == 1 else []),
         happens=[
             "The first school that accepts sends someone, and continues to pay them",
             f"{cover.school} says afterwards how many hours it was{pays}",

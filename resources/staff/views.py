@@ -299,7 +299,7 @@ def leave_shared_person(request, sharing):
         None,
         lambda _: actions.leave(sharing, by=request.user),
         title=f"Stop sharing {shared.name}",
-        rows=[("Last day", _last_day_of_notice(shared))],
+        rows=[("School", sharing.school), ("Last day", _last_day_of_notice(shared))],
         happens=[
             "You keep your times until then" if shared.is_free else "You pay for the times until then",
             f"{shared.employer} will see this in its daily summary",
@@ -308,7 +308,7 @@ def leave_shared_person(request, sharing):
         button="Stop sharing",
         stops=True,
         refusal="This has ended." if shared.is_over else refusal,
-        done="Your school is leaving.",
+        done=f"{sharing.school} is leaving.",
         back=shared,
     )
 

@@ -71,8 +71,13 @@ def _offer(request, place, *, offers, label, happens, refusal, **page):
 def swap(request, swap):
     """The school that was asked accepts or declines; the other one can take its offer back."""
     course, place = swap.place.course, swap.place
-    back = course if request.user.has_perm(Permission.COURSE_VIEW, course) else "home"
-    if not request.user.has_perm(Permission.PLACE_RESERVE, swap.to_school):
+    is_asked = request.user.has_perm(Permission.PLACE_RESERVE, swap.to_school)
+    back = {
+        "back": course.url_for(swap.to_school if is_asked else swap.from_school),
+        "back_name": course,
+        "may_go_back": request.user.has_perm(Permission.COURSE_VIEW, course),
+    }
+    if not is_asked:
         return form_page(
             request,
             None,
@@ -82,7 +87,7 @@ def swap(request, swap):
             button="Withdraw it",
             refusal=swap.why_closed,
             done="The offer has been withdrawn.",
-            back=back,
+            **back,
         )
     if swap.session and not swap.why_closed and not swap.places_in_return().exists():
         return form_page(
@@ -93,7 +98,7 @@ def swap(request, swap):
             lead=f"{swap.to_school} no longer has a place on {dates.near_day(swap.session.starts_at)}.",
             button="Decline",
             done="You declined.",
-            back=back,
+            **back,
         )
     form, happens = None, [f"{swap.to_school} says who goes", _who_pays(place, swap.from_school, swap.to_school)]
     happens += [] if swap.session else _terms(course, swap.to_school)
@@ -118,7 +123,7 @@ def swap(request, swap):
         instead=("Decline", lambda _: actions.end(swap, by=request.user), "You declined."),
         refusal=swap.why_closed or actions.why_not_offered(place),
         done="Done. We’re telling both schools.",
-        back=back,
+        **back,
     )
 
 

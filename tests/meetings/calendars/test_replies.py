@@ -582,10 +582,10 @@ def test_accept_leaves_what_someone_said_for_their_other_school(
     factories.post(cast.member, cast.ferndale)
     answer(meeting, cast.ferndale, choice=choice, substitute=substitute, by=cast.member)
     if for_the_first:
-        answer(meeting, cast.moss_bank, choice=for_the_first, by=cast.member)
+        answer(meeting, cast.moss_bank, choice=for_the_first, by=cast.sbm)
     now.shift(timedelta(minutes=2))
 
-    replies.take(pressed(cast.member))
+    replies.take(pressed(cast.member, sender=cast.member.email))
 
     assert given() == {"Moss Bank": COMING, "Ferndale": choice}
 
@@ -598,3 +598,13 @@ def test_accept_takes_back_a_no_that_was_for_all_of_ones_schools(cast, meeting, 
     replies.take(pressed(cast.member))
 
     assert given() == {"Moss Bank": COMING, "Ferndale": COMING}
+
+
+def test_the_organiser_hears_that_the_substitute_for_one_of_two_schools_accepted(cast, meeting, pressed, now, news_to):
+    factories.post(cast.member, cast.ferndale)
+    answer(meeting, cast.ferndale, choice=SENDING, substitute="Sam Fox", by=cast.member)
+    now.shift(timedelta(minutes=2))
+
+    replies.take(pressed(cast.member, sender="sam@ferndale.example"))
+
+    assert "sam@ferndale.example accepted for Ferndale" in " ".join(news_to(cast.organiser))

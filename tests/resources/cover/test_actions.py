@@ -34,7 +34,7 @@ def test_schools_with_someone_certified_are_asked(cast, request_, third, emails_
         "Can your school cover at Moss Bank Primary School? "
         "Caretaker or other site staff, Thursday 14 January 2027, 8am"
     )
-    assert "where someone holds IOSH Managing Safely" in email.text
+    assert "Someone at Brook Lane holds IOSH Managing Safely" in email.text
     assert "Payment: £15.01 an hour plus 20% VAT: about £52.54 plus £10.51 VAT" in email.text
     assert emails_to(third) == emails_to(cast.member) == emails_to(cast.outsider) == []
 
