@@ -116,16 +116,21 @@ def remove_budget(request, budget):
 
 
 def _missing_figures(form):
-    """Warnings where the formula of `form` counts nothing for the pupils of some of its schools."""
+    """Warnings where the formula of `form` has no figures of their own for some of its schools."""
     figures = {"pupils": "there are"}
     if form.cleaned_data.get("per_disadvantaged"):
         figures["fsm_percent"] = "are eligible for free school meals"
     missing = {words: without_figure(form.schools, field) for field, words in figures.items()}
-    return [
+    warnings = [
         f"The register doesn’t say how many pupils {words} at {listed(names)}."
         for words, names in missing.items()
         if names
     ]
+    for school, old in form.with_old_pupils.items():
+        warnings.append(
+            f"{school} has had no census yet, so the pupils of {listed(sorted(map(str, old)))} count for it."
+        )
+    return warnings
 
 
 def _without_organiser(groups):

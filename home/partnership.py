@@ -4,6 +4,7 @@ from datetime import date
 
 from clusters.permissions.roles import MAY_ANSWER, roles_of
 from clusters.permissions.table import Permission
+from clusters.successions.pupils import fill_in_pupils
 from meetings.answers.questions import answers_to, questions_for
 from meetings.models import Decision, Meeting
 from partnerships import years
@@ -16,6 +17,7 @@ NEWEST = 3
 def public_page_of(partnership):
     """What it is for, what it has achieved, who is in it, and who answers for it."""
     members = [membership.school for membership in partnership.memberships.current().with_members()]
+    fill_in_pupils(members)
     measure = partnership.measures.public().for_listing().first()
     return {
         "group": partnership,

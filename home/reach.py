@@ -35,7 +35,7 @@ def rows_of(authority):
         number=Count("pk"),
         pupils=Sum("school__pupils"),
         meals=Sum(F("school__fsm_percent") * F("school__pupils")) / NullIf(Sum("school__pupils", filter=is_known), 0),
-        phases=Count("school__phase", distinct=True),
+        phases=Count("school__phase", distinct=True, filter=~Q(school__phase="")),
         width=Max("school__easting") - Min("school__easting"),
         height=Max("school__northing") - Min("school__northing"),
     )
@@ -56,4 +56,4 @@ def rows_of(authority):
 
 def _cells(number=0, pupils=None, meals=None, phases=0, width=None, height=None, **_):
     far = "" if width is None else count(round(hypot(width, height) / 1609), "mile")
-    return [number, pupils or "", "" if meals is None else f"{meals:.0f}%", phases, far]
+    return [number, pupils or "", "" if meals is None else f"{meals:.0f}%", phases or "", far]

@@ -54,8 +54,9 @@ def _exact(weight):
 
 
 def place_of(school):
-    """The order in which schools take turns with odd pennies: by URN, then partners."""
-    return school.is_partner, school.urn or school.pk
+    """The order in which schools take turns with odd pennies: by URN, then partners. The id of a school without a
+    URN may be another's URN."""
+    return school.is_partner, school.urn or school.pk, school.pk
 
 
 def split(invoice, parts):

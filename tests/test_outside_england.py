@@ -8,6 +8,9 @@ from django.core.management import call_command
 from django.urls import reverse
 
 from clusters.models import LocalAuthority, School
+from clusters.schools.actions import tell_namesakes_apart
+from ledger.allocation import split
+from ledger.models import SharedInvoice
 from ledger.statements.statement import years
 from meetings.terms import closures
 from tests import factories
@@ -120,3 +123,40 @@ def test_a_formula_says_that_free_school_meals_are_not_known(cast, sign_in):
 def test_the_search_finds_a_school_by_its_northern_irish_number(cast, sign_in):
     factories.membership(cast.cluster, school := listed_school("St Malachy’s Primary School", "101-0012"))
     assert school.get_absolute_url() in sign_in(cast.officer).get("/search/", {"q": "101-0012"}).content.decode()
+
+
+@pytest.mark.parametrize(
+    ("row", "is_the_same"),
+    [("Rhyl Primary,2001,LL18 1AA", False), ("Ysgol Glan y Mor,2001,", True), ("Ysgol Newydd,2001,LL53 5NU", True)],
+)
+def test_another_councils_school_with_the_same_number(cast, bring_in, row, is_the_same):
+    bring_in("Name,Number,Postcode\nYsgol Glan y Mor,2001,LL53 5NU\n", "801")
+
+    bring_in(f"Name,Number,Postcode\n{row}\n", "802")
+
+    assert School.objects.filter(register_number="2001").count() == (1 if is_the_same else 2)
+
+
+def test_namesakes_without_an_address_are_told_apart_by_their_numbers(cast, bring_in):
+    bring_in("Name,Number,Town\nSt Mary’s,101-0012,Newry\nSt Mary’s,203-0456,Newry\n", "801")
+
+    tell_namesakes_apart()
+
+    assert {str(each) for each in School.objects.filter(town="Newry")} == {
+        "St Mary’s (101-0012)",
+        "St Mary’s (203-0456)",
+    }
+
+
+@pytest.mark.parametrize("number", ["EY123456", "3AB-0045", "664/2001"])
+def test_a_school_is_found_by_a_number_with_letters_or_a_stroke(db, number):
+    school = listed_school("Little Acorns", number)
+
+    assert list(School.objects.search(number.lower())) == [school]
+
+
+def test_a_school_whose_id_is_anothers_urn_has_a_share_of_its_own(cast):
+    listed = factories.school("Little Acorns", urn=None, register_number="1", id=cast.moss_bank.urn)
+    invoice = SharedInvoice(net_pence=90_00, vat_pence=0, split="equal", number=1)
+
+    assert split(invoice, {cast.moss_bank: 1, listed: 1}) == dict.fromkeys([cast.moss_bank, listed], (1, 45_00, 0))

@@ -90,9 +90,9 @@ class ListImport(SchoolImport):
         """{number: the school or college that has it}, and colleges that someone typed without their number."""
         found, places = {}, {number: self.authorities.get(row["LA (code)"]) for number, (row, _) in batch.items()}
         for school in School.objects.defer("names").select_related("authority").filter(register_number__in=batch):
-            place = places[school.register_number]
+            place, (_, values) = places[school.register_number], batch[school.register_number]
             is_here = school.authority == place
-            if is_here or (place and not school.is_partner and school.authority.nation == place.nation):
+            if is_here or _has_moved(school, place, values):
                 found[school.register_number] = school if is_here else found.get(school.register_number, school)
         unnumbered = School.objects.partners().filter(register_number="", kind=School.Kind.COLLEGE)
         typed = {(each.authority_id, _comparable(each.name)): each for each in unnumbered.select_related("authority")}
@@ -114,6 +114,15 @@ class ListImport(SchoolImport):
         """Save `schools`, new ones among them."""
         School.objects.bulk_create([school for school in schools if not school.pk])
         School.objects.bulk_update([school for school in schools if school.pk], self.written)
+
+
+def _has_moved(school, authority, values):
+    """Whether the row with `values` in the list of `authority` is `school` of another one. Its number isn't enough:
+    councils give the same numbers to different schools."""
+    if not authority or school.is_partner or school.authority.nation != authority.nation:
+        return False
+    has_its_name = _comparable(values["name"]) in map(_comparable, [school.name, *school.former_names])
+    return has_its_name or (bool(school.postcode) and school.postcode == values.get("postcode"))
 
 
 def _comparable(name):

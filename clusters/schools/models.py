@@ -16,7 +16,7 @@ from django.utils.functional import cached_property
 from clusters.permissions.roles import BUDGET_HOLDERS
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import GOVERNORS, Job
-from clusters.schools.search import BARE_NAMES, name_match, postcode, searchable, words_to_find
+from clusters.schools.search import BARE_NAMES, NUMBER_WITH_LETTERS, name_match, postcode, searchable, words_to_find
 from common.wording import count, short_school_name, told_apart
 
 
@@ -176,6 +176,8 @@ class SchoolQuerySet(ScopedQuerySet):
         if start := postcode(typed):
             near = self.schools().filter(postcode__startswith=start)
             return near.order_by(CLOSED_LAST, "postcode", "name", "urn", "pk")
+        if NUMBER_WITH_LETTERS.fullmatch(number):
+            return self.schools().filter(register_number__in=[number, number.lower()])
         return self.named_like(typed)
 
     def mentioned_in(self, typed):

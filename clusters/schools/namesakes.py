@@ -5,7 +5,7 @@ from collections import defaultdict
 from clusters.models import Membership, School
 from common.wording import comparable, short_school_name
 
-DETAILS = ("town", "street", "postcode")
+DETAILS = ("town", "street", "postcode", "register_number")
 """A school says the first of these that none of its namesakes shares."""
 
 

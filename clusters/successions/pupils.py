@@ -4,8 +4,8 @@ from clusters.models import Succession
 
 
 def fill_in_pupils(schools):
-    """Set `pupils` on each of `schools` that has none, from the schools that it replaces. Nothing is saved.
-    Returns {school that was filled in: its old schools}."""
+    """Set `pupils` and `fsm_percent` on each of `schools` that has no pupils, from the schools that it replaces.
+    Nothing is saved. Returns {school that was filled in: its old schools}."""
     uncounted = [school for school in schools if school.pupils is None and not school.is_partner]
     if not uncounted:
         return {}
@@ -18,6 +18,8 @@ def fill_in_pupils(schools):
         if old and all(_takes_all(school, link) for link in links if link.predecessor in old):
             school.pupils = sum(each.pupils for each in old)
             school.census_on = min(filter(None, (each.census_on for each in old)), default=None)
+            if school.pupils and school.fsm_percent is None and None not in {each.fsm_percent for each in old}:
+                school.fsm_percent = sum(each.fsm_percent * each.pupils for each in old) / school.pupils
             filled[school] = old
     return filled
 

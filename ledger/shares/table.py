@@ -127,7 +127,8 @@ class SharesForm:
             return 1
         if self.rule.counts == "pupils":
             if not row.pupils:
-                says = f"The register has no pupil numbers for {row.school}. Untick it, or split the cost another way"
+                lacks = "pupil numbers for" if row.pupils is None else "pupils at"
+                says = f"The register has no {lacks} {row.school}. Untick it, or split the cost another way"
                 self.add_error(row.takes_part.name, says)
             return row.pupils
         figure = self.cleaned_data.get(row.figure.name)

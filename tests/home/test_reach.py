@@ -32,3 +32,10 @@ def test_an_officer_sees_what_groups_do_and_nothing_of_a_school(cast, sign_in):
     assert queries(officer, page) <= 12
     file = officer.get(reverse("reach_csv", args=[cast.ashworth.code])).content.decode("utf-8-sig")
     assert f"{cast.cluster},2,300," in file
+
+
+def test_a_phase_that_is_not_known_is_not_counted(cast, sign_in):
+    assert cast.cluster
+    School.objects.filter(pk=cast.moss_bank.pk).update(phase="")
+
+    assert 'data-th="Phases">1' in text(sign_in(cast.officer).get(reverse("reach", args=[cast.ashworth.code])))

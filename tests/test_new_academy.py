@@ -1,0 +1,52 @@
+"""Until its first census, an academy counts with the pupils of its old school."""
+
+from datetime import date
+
+import pytest
+from django.urls import reverse
+
+from clusters.models import Group, School
+from funding.models import Budget
+from tests.closing import converts
+from tests.pages import day_in, press, submit, words
+
+FORMULA = {"name": "SEND", "per_pupil": "10", "per_disadvantaged": "100"}
+FORMULA |= day_in("first_day", date(2026, 9, 1)) | day_in("last_day", date(2027, 8, 31))
+
+
+@pytest.fixture(autouse=True)
+def academy(cast, time_machine):
+    """In the cluster and the partnership. Every other school has 300 pupils, 60 of them with free school meals."""
+    assert cast.cluster
+    assert cast.partnership
+    academy = converts(cast.moss_bank, by=cast.officer)
+    School.objects.update(pupils=300, fsm_percent=20)
+    School.objects.filter(pk=academy.pk).update(pupils=None, fsm_percent=None)
+    time_machine.move_to("2027-01-15T09:00Z")
+
+
+def each_school_gets(cast):
+    return Budget.objects.get().amount_pence / cast.cluster.memberships.current().of_schools().count()
+
+
+def test_in_the_money_for_several_clusters(cast, sign_in):
+    client = sign_in(cast.officer)
+
+    asked = press(client, client.get(reverse("funding:give", args=["801"])), groups=cast.cluster.pk, **FORMULA)
+    press(client, asked)
+
+    assert f"the pupils of {cast.moss_bank} count for it" in words(asked)
+    assert each_school_gets(cast) == 9_000_00
+
+
+def test_in_the_budget_of_one_group(cast, sign_in):
+    Group.objects.filter(pk=cast.cluster.pk).update(features=[Group.Feature.FUNDING])
+    client = sign_in(cast.officer)
+
+    press(client, submit(client, "funding:new_budget", cast.cluster.slug, **FORMULA))
+
+    assert each_school_gets(cast) == 9_000_00
+
+
+def test_on_a_partnerships_public_page(cast, client):
+    assert "learn in our schools 600" in words(client.get(cast.partnership.get_absolute_url()))
