@@ -117,6 +117,8 @@ def remove_budget(request, budget):
 
 def _missing_figures(form):
     """Warnings where the formula of `form` has no figures of their own for some of its schools."""
+    if not (form.cleaned_data.get("per_pupil") or form.cleaned_data.get("per_disadvantaged")):
+        return []
     figures = {"pupils": "there are"}
     if form.cleaned_data.get("per_disadvantaged"):
         figures["fsm_percent"] = "are eligible for free school meals"
@@ -161,7 +163,7 @@ def _budget_page(request, form, act, **page):
         return {
             "title": f"{budget.group} can award {budget.amount}",
             "lead": "",
-            "warnings": _missing_figures(form) if budget.how_worked_out else [],
+            "warnings": _missing_figures(form),
             "rows": [
                 *([("Worked out from", budget.how_worked_out)] if budget.how_worked_out else []),
                 *([("It was", pounds(before))] if before and before != budget.amount_pence else []),

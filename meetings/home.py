@@ -90,7 +90,7 @@ def _minutes(user):
     # Given a LIMIT, PostgreSQL may walk through all the country's meetings by date, expecting to find these few early.
     found = Meeting.objects.to_write_up(user, groups=running, chaired=chaired).select_related("group")
     meetings = [each for each in found if user.has_perm(Permission.MEETING_RECORD, each)]  # they may have left a group
-    for meeting in meetings[:AT_MOST]:
+    for meeting in meetings:
         text, button, url = "Take the notes", "See the meeting", meeting.get_absolute_url()
         if meeting.has_corrections:
             text, button = "Answer corrections to the minutes", "Answer"

@@ -202,3 +202,24 @@ def test_many_overdue_courses_do_not_hide_the_one_to_decide_tomorrow(cast):
     Course.objects.filter(pk=course(cast, "Soon", 15).pk).update(decide_on=in_days(1))
 
     assert person.to_do_of(cast.organiser)[0].text.startswith("Soon")
+
+
+def test_many_unwritten_minutes_do_not_hide_the_meeting_that_is_going_on(cast, time_machine):
+    for day in range(5, 5 + AT_MOST):
+        factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, f"2026-11-{day:02}")
+    factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, "2026-11-24", title="Today’s")
+    time_machine.move_to("2026-11-24T14:00Z")
+
+    assert person.to_do_of(cast.organiser)[0].detail.startswith("Today’s")
+
+
+def test_the_places_of_namesakes_without_urns_stay_together(cast):
+    first, second = (factories.school("St Mary’s", urn=None, register_number=number) for number in "12")
+    for school in first, second:
+        factories.membership(cast.cluster, school)
+        factories.post(cast.sbm, school, "sbm")
+    phonics = course(cast, "Phonics", 14)
+    for school in first, second, first:
+        places.reserve(phonics, school, number=1, by=cast.sbm)
+
+    assert [place.school for place in phonics.places.by_school()] == [first, first, second]

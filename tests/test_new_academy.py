@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 
 from clusters.models import Group, School
+from clusters.successions.pupils import fill_in_pupils
 from funding.models import Budget
 from tests.closing import converts
 from tests.pages import day_in, press, submit, words
@@ -23,6 +24,7 @@ def academy(cast, time_machine):
     School.objects.update(pupils=300, fsm_percent=20)
     School.objects.filter(pk=academy.pk).update(pupils=None, fsm_percent=None)
     time_machine.move_to("2027-01-15T09:00Z")
+    return School.objects.get(pk=academy.pk)
 
 
 def each_school_gets(cast):
@@ -50,3 +52,17 @@ def test_in_the_budget_of_one_group(cast, sign_in):
 
 def test_on_a_partnerships_public_page(cast, client):
     assert "learn in our schools 600" in words(client.get(cast.partnership.get_absolute_url()))
+
+
+def test_not_while_its_old_school_is_counted_too(cast, academy):
+    schools = [academy, School.objects.get(pk=cast.moss_bank.pk)]
+
+    assert (fill_in_pupils(schools, for_total=True), academy.pupils) == ({}, None)
+
+
+def test_a_formula_without_pupils_says_nothing_of_them(cast, sign_in):
+    client, typed = sign_in(cast.officer), FORMULA | {"per_school": "500", "per_pupil": "", "per_disadvantaged": ""}
+
+    asked = press(client, client.get(reverse("funding:give", args=["801"])), groups=cast.cluster.pk, **typed)
+
+    assert ("schools at £500.00" in words(asked), "census" in words(asked)) == (True, False)

@@ -127,7 +127,12 @@ def test_the_search_finds_a_school_by_its_northern_irish_number(cast, sign_in):
 
 @pytest.mark.parametrize(
     ("row", "is_the_same"),
-    [("Rhyl Primary,2001,LL18 1AA", False), ("Ysgol Glan y Mor,2001,", True), ("Ysgol Newydd,2001,LL53 5NU", True)],
+    [
+        ("Rhyl Primary,2001,", False),
+        ("Ysgol Glan y Mor,2001,LL18 1AA", False),
+        ("Ysgol Glan y Mor,2001,", True),
+        ("Ysgol Newydd,2001,LL53 5NU", True),
+    ],
 )
 def test_another_councils_school_with_the_same_number(cast, bring_in, row, is_the_same):
     bring_in("Name,Number,Postcode\nYsgol Glan y Mor,2001,LL53 5NU\n", "801")
@@ -160,3 +165,12 @@ def test_a_school_whose_id_is_anothers_urn_has_a_share_of_its_own(cast):
     invoice = SharedInvoice(net_pence=90_00, vat_pence=0, split="equal", number=1)
 
     assert split(invoice, {cast.moss_bank: 1, listed: 1}) == dict.fromkeys([cast.moss_bank, listed], (1, 45_00, 0))
+
+
+def test_a_school_moves_to_a_council_where_its_number_is_taken(cast):
+    moving = listed_school("Ysgol Glan y Mor", "2001")
+    factories.school("Rhyl Primary", urn=None, register_number="2001", area=cast.elsewhere)
+
+    School.objects.filter(pk=moving.pk).move_to(cast.elsewhere)
+
+    assert School.objects.search("801/2001").get().authority == cast.elsewhere

@@ -121,8 +121,9 @@ def _has_moved(school, authority, values):
     councils give the same numbers to different schools."""
     if not authority or school.is_partner or school.authority.nation != authority.nation:
         return False
-    has_its_name = _comparable(values["name"]) in map(_comparable, [school.name, *school.former_names])
-    return has_its_name or (bool(school.postcode) and school.postcode == values.get("postcode"))
+    if school.postcode and values.get("postcode"):
+        return school.postcode == values["postcode"]
+    return _comparable(values["name"]) in map(_comparable, [school.name, *school.former_names])
 
 
 def _comparable(name):

@@ -92,7 +92,12 @@ class SchoolQuerySet(ScopedQuerySet):
         return self.exclude(Exists(links.replacing())).exclude(status=School.Status.CLOSED)
 
     def move_to(self, authority, **values):
-        """Give them to `authority` from today. Earlier use is still charged under their old council."""
+        """Give them to `authority` from today. Earlier use is still charged under their old council. A school
+        whose number is taken there gets its old council's code before it: 801/2001."""
+        taken = authority.schools.exclude(register_number="").exclude(pk__in=self).values("register_number")
+        for school in self.schools().filter(register_number__in=taken).select_related("authority"):
+            school.register_number = f"{school.authority.code}/{school.register_number}"[:20]
+            school.save(update_fields=["register_number"])
         days = Func("moved_on", Value(timezone.localdate()), function="array_append")
         left = Func("moved_from", "authority", function="array_append")
         return self.update(authority=authority, moved_on=days, moved_from=left, **values)

@@ -39,12 +39,18 @@ def take(content):
     elif found:
         reply = replace(found, made_at=min(found.made_at, timezone.now()))
         questions = read_reply_address(reply.sent_to)
-        may_come = any(not each.answer or each.answer.choice == Answer.Choice.COMING for each in questions)
+        may_come = any(map(_may_come, questions))
         for question in questions:
             if str(question.meeting.uid) == reply.uid and question.meeting.is_open:
                 _keep(reply, question, may_come=may_come)
         if not questions:
             _pass_on(reply)
+
+
+def _may_come(question):
+    """Whether nobody has answered, or the person has said themselves that they are coming."""
+    given = question.answer
+    return not given or (given.given_by_id == question.person.pk and given.choice == Answer.Choice.COMING)
 
 
 def _read(content):
@@ -74,7 +80,7 @@ def _other_address(reply, person):
 
 
 def _keep(reply, question, *, may_come):
-    """Answer for one school of whoever replied. `may_come`: any of their schools is coming, or hasn't answered."""
+    """Answer for one school of whoever replied. `may_come`: whether they may come for any of their schools."""
     given, meeting = question.answer, question.meeting
     said_not_coming = given and given.given_by_id == question.person.pk and given.choice != Answer.Choice.COMING
     other_address = _other_address(reply, question.person)

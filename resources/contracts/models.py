@@ -292,7 +292,7 @@ class ContractMemberQuerySet(DatedQuerySet, ScopedQuerySet):
         later = later.filter(starts_on__gt=OuterRef("starts_on"), starts_on__lt=F("contract__ends_on"))
         later = later.order_by("starts_on").values("starts_on")
         members = self.select_related("school").annotate(comes_back_on=Subquery(later[:1]))
-        return members.order_by("school__name", "school__urn", "starts_on")
+        return members.order_by("school", "starts_on")
 
     def of_closed_schools(self):
         """Those of contracts that haven't ended whose school is gone, and that would go on after its last day. Of a

@@ -22,7 +22,7 @@ class TrainedUserQuerySet(ScopedQuerySet):
         inside = Membership.objects.current().filter(group=OuterRef("contract__group"), school=OuterRef("school"))
         found = self.filter(Exists(posts), Exists(inside), agreed_at__isnull=False).select_related("person", "school")
         found = found.only("contract", "person__name", "person__email", *school_names("school"))
-        return found.order_by("school__name", "school__urn", "person__name", "pk")
+        return found.order_by("school", "person__name", "pk")
 
     def of_person(self, user):
         return self.filter(person=user).select_related("contract").order_by("contract__title", "pk")

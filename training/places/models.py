@@ -48,7 +48,7 @@ class PlaceQuerySet(ScopedQuerySet):
 
     def by_school(self):
         """With the school and the person, but neither the course nor the session."""
-        return self.select_related("school", "person").order_by("school__name", "school__urn", "asked_at", "pk")
+        return self.select_related("school", "person").order_by("school", "asked_at", "pk")
 
     def of_schools(self):
         """Without those of people who came to an event from elsewhere."""

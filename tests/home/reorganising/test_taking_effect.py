@@ -84,7 +84,7 @@ def test_a_large_county_takes_as_many_queries_as_a_small_one(db, tomorrow):
             midnight()
         numbers.append(len(captured))
 
-    assert numbers == [80, 80]
+    assert numbers == [82, 82]
 
 
 def test_everything_that_belongs_to_an_authority_is_thought_of():

@@ -582,7 +582,7 @@ def test_accept_leaves_what_someone_said_for_their_other_school(
     factories.post(cast.member, cast.ferndale)
     answer(meeting, cast.ferndale, choice=choice, substitute=substitute, by=cast.member)
     if for_the_first:
-        answer(meeting, cast.moss_bank, choice=for_the_first, by=cast.sbm)
+        answer(meeting, cast.moss_bank, choice=for_the_first, by=cast.member)
     now.shift(timedelta(minutes=2))
 
     replies.take(pressed(cast.member, sender=cast.member.email))
@@ -590,8 +590,11 @@ def test_accept_leaves_what_someone_said_for_their_other_school(
     assert given() == {"Moss Bank": COMING, "Ferndale": choice}
 
 
-def test_accept_takes_back_a_no_that_was_for_all_of_ones_schools(cast, meeting, pressed, now):
+@pytest.mark.parametrize("colleague_comes", [False, True])
+def test_accept_takes_back_a_no_that_was_for_all_of_ones_schools(cast, meeting, pressed, now, colleague_comes):
     factories.post(cast.member, cast.ferndale)
+    if colleague_comes:
+        answer(meeting, cast.moss_bank, choice=COMING, by=cast.sbm)
     replies.take(pressed(cast.member, "DECLINED"))
     now.shift(timedelta(minutes=2))
 
