@@ -59,7 +59,7 @@ class BudgetForm(SharedForm, forms.ModelForm):
                 f"It was worked out from: {instance.how_worked_out}. To work it out again, enter all the figures below"
             )
             self.fields["amount_pence"].help_text = hint
-        self.schools = list(members.member_schools(instance.group))
+        self.schools, self.with_old_pupils = list(members.member_schools(instance.group)), {}
         holders = [*(each.pk for each in self.schools), instance.holder_id]
         self.fields["holder"].queryset = School.objects.filter(pk__in=holders)
         self.fields["holder"].empty_label = "The council"
@@ -80,7 +80,7 @@ class BudgetForm(SharedForm, forms.ModelForm):
         if any(given.values()) and "amount_pence" not in self.errors:
             if cleaned.get("amount_pence") and cleaned["amount_pence"] != self.instance.amount_pence:
                 self.add_error("amount_pence", "Enter the amount or the figures below, not both")
-            self.with_old_pupils = fill_in_pupils(self.schools, for_total=True)
+            self.with_old_pupils = fill_in_pupils(self.schools, count_once=True)
             cleaned["amount_pence"], self.instance.how_worked_out = formula.work_out(self.schools, **given)
         elif cleaned.get("amount_pence") != self.instance.amount_pence:
             self.instance.how_worked_out = ""
@@ -132,7 +132,7 @@ class GiveForm(forms.Form):
         for membership in Membership.objects.current().filter(group__in=schools).select_related("school"):
             schools[membership.group_id].append(by_id.setdefault(membership.school_id, membership.school))
         self.budgets, self.schools = [], list(by_id.values())
-        self.with_old_pupils = fill_in_pupils(self.schools, for_total=True)
+        self.with_old_pupils = fill_in_pupils(self.schools, count_once=True)
         for group in cleaned["groups"]:
             pence, how = formula.work_out(schools[group.pk], **formula_)
             days = {name: cleaned[name] for name in ("name", "first_day", "last_day")}

@@ -17,7 +17,7 @@ NEWEST = 3
 def public_page_of(partnership):
     """What it is for, what it has achieved, who is in it, and who answers for it."""
     members = [membership.school for membership in partnership.memberships.current().with_members()]
-    fill_in_pupils(members, for_total=True)
+    fill_in_pupils(members, count_once=True)
     measure = partnership.measures.public().for_listing().first()
     return {
         "group": partnership,

@@ -8,6 +8,8 @@ from django.urls import reverse
 from clusters.models import Group, School
 from clusters.successions.pupils import fill_in_pupils
 from funding.models import Budget
+from partnerships.fees import actions as fees
+from partnerships.models import FeeScheme
 from tests.closing import converts
 from tests.pages import day_in, press, submit, words
 
@@ -57,7 +59,7 @@ def test_on_a_partnerships_public_page(cast, client):
 def test_not_while_its_old_school_is_counted_too(cast, academy):
     schools = [academy, School.objects.get(pk=cast.moss_bank.pk)]
 
-    assert (fill_in_pupils(schools, for_total=True), academy.pupils) == ({}, None)
+    assert (fill_in_pupils(schools, count_once=True), academy.pupils) == ({}, None)
 
 
 def test_a_formula_without_pupils_says_nothing_of_them(cast, sign_in):
@@ -66,3 +68,11 @@ def test_a_formula_without_pupils_says_nothing_of_them(cast, sign_in):
     asked = press(client, client.get(reverse("funding:give", args=["801"])), groups=cast.cluster.pk, **typed)
 
     assert ("schools at £500.00" in words(asked), "census" in words(asked)) == (True, False)
+
+
+def test_a_fee_is_not_charged_again_to_an_academy_beside_its_old_school(cast, academy):
+    School.objects.filter(pk=cast.moss_bank.pk).update(status=School.Status.OPEN, closes_on=None)
+    cast.partnership.memberships.filter(school=cast.moss_bank).update(ends_on=None, ended_with_school=False)
+    FeeScheme.objects.create(group=cast.partnership, school_pence=0, pupil_pence=100, partner_pence=0)
+
+    assert fees.bill_of(cast.partnership, 2026).amounts == {cast.brook_lane: 300_00, cast.moss_bank: 300_00}

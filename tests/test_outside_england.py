@@ -1,11 +1,12 @@
 """Councils in Scotland, Wales and Northern Ireland."""
 
-from datetime import date
+from datetime import date, timedelta
 from io import StringIO
 
 import pytest
 from django.core.management import call_command
 from django.urls import reverse
+from django.utils import timezone
 
 from clusters.models import LocalAuthority, School
 from clusters.schools.actions import tell_namesakes_apart
@@ -14,6 +15,8 @@ from ledger.models import SharedInvoice
 from ledger.statements.statement import years
 from meetings.terms import closures
 from tests import factories
+from tests.home.reorganising.conftest import midnight
+from tests.home.reorganising.test_taking_effect import merge
 from tests.pages import confirm, day_in, press, submit, words
 
 
@@ -153,7 +156,7 @@ def test_namesakes_without_an_address_are_told_apart_by_their_numbers(cast, brin
     }
 
 
-@pytest.mark.parametrize("number", ["EY123456", "3AB-0045", "664/2001"])
+@pytest.mark.parametrize("number", ["EY123456", "3AB-0045", "664/2001", "801/EY123456"])
 def test_a_school_is_found_by_a_number_with_letters_or_a_stroke(db, number):
     school = listed_school("Little Acorns", number)
 
@@ -174,3 +177,15 @@ def test_a_school_moves_to_a_council_where_its_number_is_taken(cast):
     School.objects.filter(pk=moving.pk).move_to(cast.elsewhere)
 
     assert School.objects.search("801/2001").get().authority == cast.elsewhere
+
+
+def test_a_list_from_before_a_merger_finds_the_school_whose_number_was_taken(cast, bring_in):
+    bring_in("Name,Number\nYsgol Glan y Mor,2001\n", "801")
+    bring_in("Name,Number\nRhyl Primary,2001\n", "802")
+    merge(cast, timezone.localdate() + timedelta(days=1))
+    midnight()
+
+    bring_in("Name,Number,LA (code)\nYsgol Glan y Mor,2001,801\n", "802")
+
+    numbers = dict(School.objects.filter(urn=None).values_list("name", "register_number"))
+    assert numbers == {"Ysgol Glan y Mor": "801/2001", "Rhyl Primary": "2001"}

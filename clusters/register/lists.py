@@ -38,6 +38,9 @@ class ListImport(SchoolImport):
         """Put `row` in the register's words."""
         row["URN"] = " ".join(row.get("URN", "").split())
         row["LA (code)"] = self._code(row.get("LA (code)", ""), row.get("LA (name)", ""))
+        renumbered = f"{row['LA (code)']}/{row['URN']}"
+        if (renumbered, row["LA (code)"]) in self.moved:  # its number was taken at its new council
+            row["URN"] = renumbered
         if not (status := row.get("EstablishmentStatus (name)", "")):
             self.without_status.add(row["URN"])
         row["EstablishmentStatus (name)"] = "Closed" if status.lower().startswith("close") else "Open"

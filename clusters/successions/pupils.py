@@ -3,9 +3,9 @@
 from clusters.models import Succession
 
 
-def fill_in_pupils(schools, *, for_total=False):
-    """Set `pupils` and `fsm_percent` on each of `schools` that has no pupils, from the schools that it replaces;
-    `for_total`, only if none of those is among `schools` too. Nothing is saved.
+def fill_in_pupils(schools, *, count_once=False):
+    """Set `pupils` and `fsm_percent` on each of `schools` that has no pupils, from the schools that it replaces.
+    With `count_once`, skip an academy whose old school is in `schools`. Nothing is saved.
     Returns {school that was filled in: its old schools}."""
     uncounted = [school for school in schools if school.pupils is None and not school.is_partner]
     if not uncounted:
@@ -16,7 +16,7 @@ def fill_in_pupils(schools, *, for_total=False):
     filled = {}
     for school in uncounted:
         old = {link.predecessor for link in links if link.successor_id == school.pk}
-        if for_total and not old.isdisjoint(schools):
+        if count_once and not old.isdisjoint(schools):
             continue
         if old and all(_takes_all(school, link) for link in links if link.predecessor in old):
             school.pupils = sum(each.pupils for each in old)

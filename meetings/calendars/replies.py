@@ -39,18 +39,11 @@ def take(content):
     elif found:
         reply = replace(found, made_at=min(found.made_at, timezone.now()))
         questions = read_reply_address(reply.sent_to)
-        may_come = any(map(_may_come, questions))
         for question in questions:
             if str(question.meeting.uid) == reply.uid and question.meeting.is_open:
-                _keep(reply, question, may_come=may_come)
+                _keep(reply, question, questions)
         if not questions:
             _pass_on(reply)
-
-
-def _may_come(question):
-    """Whether nobody has answered, or the person has said themselves that they are coming."""
-    given = question.answer
-    return not given or (given.given_by_id == question.person.pk and given.choice == Answer.Choice.COMING)
 
 
 def _read(content):
@@ -79,10 +72,9 @@ def _other_address(reply, person):
     return "" if reply.attendee == person.email else reply.attendee[:100]
 
 
-def _keep(reply, question, *, may_come):
-    """Answer for one school of whoever replied. `may_come`: whether they may come for any of their schools."""
+def _keep(reply, question, questions):
+    """Answer `question`, for one of the schools of whoever replied. `questions` are those for all of them."""
     given, meeting = question.answer, question.meeting
-    said_not_coming = given and given.given_by_id == question.person.pk and given.choice != Answer.Choice.COMING
     other_address = _other_address(reply, question.person)
     if reply.comment:
         emails.commented(question, reply.comment, address=other_address)
@@ -99,12 +91,26 @@ def _keep(reply, question, *, may_come):
         pass  # they clear their own diary, and have said who comes instead
     elif given and given.choice == Answer.Choice.SENDING and other_address:
         emails.answered_from(question, other_address, reply.status)  # probably the substitute, but perhaps an alias
-    elif said_not_coming and may_come and reply.status == "ACCEPTED":
-        pass  # they accept for their other school
+    elif reply.status == "ACCEPTED" and _accepts_for_another_school(question, questions):
+        pass
     elif reply.status == "TENTATIVE" and not (given and given.given_at >= reply.made_at):
         emails.undecided(question)
     elif reply.status in CHOICES:
         _answer(reply, question, other_address)
+
+
+def _accepts_for_another_school(question, questions):
+    """Whether someone with several schools said that this one sends someone else; or that it can't come, while they
+    come for another or it hasn't answered. Otherwise Accept may take back an earlier Decline."""
+    if _own_choice(question) == Answer.Choice.SENDING:
+        return len(questions) > 1
+    is_expected = any(not each.answer or _own_choice(each) == Answer.Choice.COMING for each in questions)
+    return is_expected and _own_choice(question) == Answer.Choice.CANT_COME
+
+
+def _own_choice(question):
+    given = question.answer
+    return given.choice if given and given.given_by_id == question.person.pk else None
 
 
 def _answer(reply, question, other_address):

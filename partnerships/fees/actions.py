@@ -102,6 +102,9 @@ def bill_of(partnership, year):
     joining += [each.school for each in invited.for_listing() if each.school not in [*joined, *joining]]
     schools = [member for member in joined if not member.is_partner]
     with_old_pupils = fill_in_pupils(schools) if scheme.pupil_pence else {}
+    for academy in [each for each, old in with_old_pupils.items() if old <= set(schools)]:
+        schools.remove(academy)  # it was added early, and its old school pays for the same pupils
+        del with_old_pupils[academy]
     partners = members.budget_holders_by_school([member for member in joined if member.is_partner])
     uncounted = [str(school) for school in schools if scheme.pupil_pence and school.pupils is None]
     if uncounted:

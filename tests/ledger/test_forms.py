@@ -76,13 +76,14 @@ def test_pupils_come_from_the_register_with_the_oldest_of_its_dates(seven, typed
     assert form.instance.weights_source == "pupils on roll in the school register"
 
 
-def test_a_school_whose_pupils_are_not_known_cannot_share_by_pupils(seven, typed):
-    seven.schools[2].pupils = None
+@pytest.mark.parametrize(("pupils", "lacks"), [(None, "pupil numbers for"), (0, "pupils at")])
+def test_a_school_without_pupils_cannot_share_by_pupils(seven, typed, pupils, lacks):
+    seven.schools[2].pupils = pupils
     seven.schools[2].save()
 
     form = typed(split="pupils")
 
-    assert said(form) == ["The register has no pupil numbers for School 103. Untick it, or split the cost another way"]
+    assert said(form) == [f"The register has no {lacks} School 103. Untick it, or split the cost another way"]
 
 
 @pytest.mark.parametrize(

@@ -289,6 +289,14 @@ def test_whoever_runs_the_course_is_reminded_once_from_seven_on_the_decision_dat
     assert "Each place would cost £1,500.00." in text
 
 
+def test_the_reminder_about_a_course_that_is_over_asks_whether_it_took_place(cast, course, session, now):
+    now.move_to(session.ends_at)
+
+    tasks.remind()
+
+    assert f"Did {course} take place?" in reminders(cast.organiser)[0].text
+
+
 def test_a_later_decision_date_is_reminded_of_again_and_a_confirmed_course_never(
     cast, course, reserve, now, in_batches
 ):

@@ -611,3 +611,14 @@ def test_the_organiser_hears_that_the_substitute_for_one_of_two_schools_accepted
     replies.take(pressed(cast.member, sender="sam@ferndale.example"))
 
     assert "sam@ferndale.example accepted for Ferndale" in " ".join(news_to(cast.organiser))
+
+
+def test_accept_keeps_the_substitute_where_a_colleague_answered_for_the_other_school(cast, meeting, pressed, now):
+    factories.post(cast.member, cast.ferndale)
+    answer(meeting, cast.ferndale, choice=SENDING, substitute="Sam Fox", by=cast.member)
+    answer(meeting, cast.moss_bank, choice=COMING, by=cast.sbm)
+    now.shift(timedelta(minutes=2))
+
+    replies.take(pressed(cast.member, sender=cast.member.email))
+
+    assert given() == {"Moss Bank": COMING, "Ferndale": SENDING}
