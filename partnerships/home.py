@@ -51,8 +51,7 @@ def _help(user):
             )
         elif offer.school in own and not offer.offered_at:
             text = f"Can you help with {asked.topic}?"
-            detail = f"{asked.school.short_name} asks {offer.school.short_name}"
-            yield ToDo(text, detail, "Reply", url, asked.last_day, asked.school)
+            yield ToDo(text, offer.who_asks_whom, "Reply", url, asked.last_day, asked.school)
 
 
 def _fees(user):

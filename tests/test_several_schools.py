@@ -245,4 +245,6 @@ def test_requests_for_help_name_the_school_that_is_asked(cast, head, sign_in):
     client = sign_in(head)
 
     assert "Brook Lane asks Ferndale" in words(client.get(reverse("to_do")))
-    assert "Reply for Ferndale" in words(client.get(reverse("partnerships:support", args=[cast.partnership.slug])))
+    assert "Brook Lane asks Ferndale" in words(
+        client.get(reverse("partnerships:support", args=[cast.partnership.slug]))
+    )

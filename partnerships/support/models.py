@@ -205,6 +205,10 @@ class HelpOffer(models.Model):
         return bool(self.offered_at) and not (self.declined_at or self.accepted_at or self.request.closed_at)
 
     @property
+    def who_asks_whom(self):
+        return f"{self.request.school.short_name} asks {self.school.short_name}"
+
+    @property
     def who_helped_whom(self):
         """Without the topic, which the group must not see."""
         return f"{self.school.short_name} helped {self.request.school.short_name}"
