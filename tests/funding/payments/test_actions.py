@@ -89,7 +89,7 @@ def test_what_is_left_follows_a_pupil_or_can_be_awarded_again(money, cast, sign_
     assert [each.pence for each in stopping.instalments.all()] == [100_000]
     assert money.budget.purse().left == 900_000 - 300_000
     ask_for_review(moving)
-    assert "Your school was awarded £1,000.00" in emails_to(cast.member)[-1].text
+    assert "Moss Bank was awarded £1,000.00" in emails_to(cast.member)[-1].text
     assert sign_in(cast.member).get(at("review", moving)).context["form"].initial["spent_pence"] == 100_000
 
 
