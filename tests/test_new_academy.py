@@ -6,11 +6,13 @@ import pytest
 from django.urls import reverse
 
 from clusters.models import Group, School
+from clusters.successions import actions as successions
 from clusters.successions.pupils import fill_in_pupils
 from funding.models import Budget
 from partnerships.fees import actions as fees
 from partnerships.models import FeeScheme
-from tests.closing import converts
+from tests import factories
+from tests.closing import converts, follows
 from tests.pages import day_in, press, submit, words
 
 FORMULA = {"name": "SEND", "per_pupil": "10", "per_disadvantaged": "100"}
@@ -70,9 +72,17 @@ def test_a_formula_without_pupils_says_nothing_of_them(cast, sign_in):
     assert ("schools at £500.00" in words(asked), "census" in words(asked)) == (True, False)
 
 
-def test_a_fee_is_not_charged_again_to_an_academy_beside_its_old_school(cast, academy):
-    School.objects.filter(pk=cast.moss_bank.pk).update(status=School.Status.OPEN, closes_on=None)
-    cast.partnership.memberships.filter(school=cast.moss_bank).update(ends_on=None, ended_with_school=False)
-    FeeScheme.objects.create(group=cast.partnership, school_pence=0, pupil_pence=100, partner_pence=0)
+@pytest.mark.parametrize("rates", [{"school_pence": 0, "pupil_pence": 100}, {"school_pence": 300_00, "pupil_pence": 0}])
+def test_an_academy_that_is_added_early_pays_no_fee_beside_its_old_school(cast, sign_in, rates):
+    early = factories.school("Brook Lane Academy", opened_on=date(2027, 4, 1), pupils=None)
+    factories.membership(cast.partnership, early, starts_on=date(2027, 1, 15))
+    School.objects.filter(pk=cast.brook_lane.pk).update(closes_on=date(2027, 3, 31))
+    successions.confirm(follows(early, cast.brook_lane), by=cast.officer)
+    FeeScheme.objects.create(group=cast.partnership, partner_pence=0, **rates)
 
-    assert fees.bill_of(cast.partnership, 2026).amounts == {cast.brook_lane: 300_00, cast.moss_bank: 300_00}
+    asked = submit(sign_in(cast.lead), "partnerships:collect_fee", cast.partnership.slug, year=2026)
+
+    assert "Brook Lane Academy isn’t charged, because its old school is still a member" in words(asked)
+    this_year, next_year = (fees.bill_of(cast.partnership, year).amounts for year in (2026, 2027))
+    assert (this_year[cast.brook_lane], early in this_year) == (300_00, False)
+    assert (next_year[early], cast.brook_lane in next_year) == (300_00, False)

@@ -104,6 +104,12 @@ class SuccessionQuerySet(ScopedQuerySet):
         links = links.select_related("predecessor", "successor")
         return [link for link in links if opens_in_place(link.predecessor, link.successor)]
 
+    def beside_their_old_schools(self, schools):
+        """Those of `schools` that are confirmed to open in the place of another of them, as a list."""
+        links = self.replacing().filter(predecessor__in=schools, successor__in=schools).order_by("successor")
+        links = links.select_related("predecessor", "successor")
+        return list(dict.fromkeys(link.successor for link in links if opens_in_place(link.predecessor, link.successor)))
+
     def with_something_to_move(self):
         """Those whose old school is in a group, or was until it closed, or still has people."""
         memberships = apps.get_model("clusters", "Membership").objects.movable()

@@ -58,6 +58,8 @@ class Bill:
     """Those that are invited or join later, before the year is over. They can't be asked yet."""
     with_old_pupils: list[School]
     """Those that pay for the pupils of their old schools."""
+    added_early: list[School]
+    """Those whose old school is still a member, and pays."""
 
     @property
     def total_pence(self):
@@ -100,11 +102,9 @@ def bill_of(partnership, year):
     joining += [each for each in _awaited_academies(closed) if each not in in_year]
     invited = SchoolInvitation.objects.open().filter(group=partnership, starts_on__lt=date(year + 1, 9, 1))
     joining += [each.school for each in invited.for_listing() if each.school not in [*joined, *joining]]
-    schools = [member for member in joined if not member.is_partner]
+    added_early = Succession.objects.beside_their_old_schools(joined)
+    schools = [member for member in joined if not member.is_partner and member not in added_early]
     with_old_pupils = fill_in_pupils(schools) if scheme.pupil_pence else {}
-    for academy in [each for each, old in with_old_pupils.items() if old <= set(schools)]:
-        schools.remove(academy)  # it was added early, and its old school pays for the same pupils
-        del with_old_pupils[academy]
     partners = members.budget_holders_by_school([member for member in joined if member.is_partner])
     uncounted = [str(school) for school in schools if scheme.pupil_pence and school.pupils is None]
     if uncounted:
@@ -118,7 +118,7 @@ def bill_of(partnership, year):
         raise ValidationError("At these rates nobody pays anything. Change the rates, or add members first.")
     left_out = [partner for partner, people in partners if scheme.partner_pence and not people]
     dates = [school.census_on for school in schools if scheme.pupil_pence and school.census_on]
-    return Bill(scheme, amounts, left_out, min(dates, default=None), joining, list(with_old_pupils))
+    return Bill(scheme, amounts, left_out, min(dates, default=None), joining, list(with_old_pupils), added_early)
 
 
 def _awaited_academies(closed):

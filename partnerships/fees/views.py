@@ -109,6 +109,7 @@ def _check(partnership, form):
         )
     if joining := [str(member) for member in bill.joining]:
         happens.append(f"Left out, because they haven’t joined yet: {listed(joining)}. Wait, or correct the fee later")
+    happens += [f"{each} isn’t charged, because its old school is still a member" for each in bill.added_early]
     return {
         "title": f"Check the {year_in_words(year)} fee",
         "lead": f"Members pay {bill.scheme}.",

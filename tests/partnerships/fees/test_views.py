@@ -87,7 +87,7 @@ def test_checking_the_fee_takes_few_queries(partnership, lead, page, scheme, dja
     for _ in range(rows):
         factories.membership(partnership, factories.school())
 
-    with django_assert_num_queries(10):
+    with django_assert_num_queries(11):
         lead.post(page("collect_fee"), {"year": YEAR})
 
 
