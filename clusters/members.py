@@ -162,7 +162,7 @@ def budget_holders(schools):
     return list(dict.fromkeys(chain(*holders_of(BUDGET_HOLDERS, schools).values())))
 
 
-def schools_by_budget_holder(schools):
+def school_names_by_budget_holder(schools):
     """{head teacher or business manager who joined: the short names of their schools among `schools`}."""
     names = defaultdict(list)
     for school, people in budget_holders_by_school(schools):

@@ -46,9 +46,8 @@ def _help(user):
                 yield ToDo(f"{offer.title}: is this right?", f"Written by {offer.written_for}", "Read", url)
         elif asked.school in own and offer.offered_at:
             text = f"{offer.school.short_name} can help with {asked.topic}"
-            yield ToDo(
-                text, f"{asked.school.short_name} asked for help", "See", asked.get_absolute_url(), about=offer.school
-            )
+            detail = f"{asked.school.short_name} asked for help"
+            yield ToDo(text, detail, "See", asked.get_absolute_url(), about=offer.school)
         elif offer.school in own and not offer.offered_at:
             text = f"Can you help with {asked.topic}?"
             yield ToDo(text, offer.who_asks_whom, "Reply", url, asked.last_day, asked.school)

@@ -26,7 +26,7 @@ def reminder(audit):
     answered = {answer.school for answer in audit.answers.for_listing()}
     silent = [school for school in members.member_schools(audit.group) if school not in answered]
     by = audit.opened_by if audit.opened_by.has_perm(Permission.PARTNERSHIP_LEAD, audit) else None  # they may have left
-    names = members.schools_by_budget_holder(silent)
+    names = members.school_names_by_budget_holder(silent)
     _ask(audit, to=names, by=by, is_reminder=True, each=lambda reader: {"silent": listed(names[reader])})
 
 

@@ -47,10 +47,10 @@ def booking_page(request, resource):
         errors.clear()  # whoever only looks has made no mistake yet
     if booking.starts_at:
         booking.copy_terms()
-    both = [*([booking.school] if booking.school_id else schools), resource.owner]
+    involved = [*([booking.school] if booking.school_id else schools), resource.owner]
     asked = dates.in_london(booking.starts_at).date() if booking.starts_at else dates.day_in(sent.get("week"))
-    known = closures.terms_of(both)
-    day, closed = _first_day(resource, both, asked, known)
+    known = closures.terms_of(involved)
+    day, closed = _first_day(resource, involved, asked, known)
     week = times.Week(resource, day, form.chosen, closed[resource.owner_id])
 
     def check(form):
@@ -83,8 +83,8 @@ def booking_page(request, resource):
         schools=schools,
         week=week,
         expired=[] if resource.why_closed else resource.expired_on(week.days[-1]),
-        closures=closures.warnings(dict.fromkeys(both), week.days[0], week.days[4], closed=closed, known=known),
-        how_far=in_miles(metres_between(both[0], resource.owner)),
+        closures=closures.warnings(dict.fromkeys(involved), week.days[0], week.days[4], closed=closed, known=known),
+        how_far=in_miles(metres_between(involved[0], resource.owner)),
         facts=facts(resource, but=("description", "place", "capacity", "price")),
     )
 

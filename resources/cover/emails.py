@@ -40,7 +40,7 @@ def schools_asked_again(cover):
 
 def asked(cover, schools, *, is_again=False, by):
     """Ask `schools` for someone. `is_again`: the school that had accepted can't send anyone after all."""
-    people, link = members.schools_by_budget_holder(schools), partial(answer_link, cover)
+    people, link = members.school_names_by_budget_holder(schools), partial(answer_link, cover)
 
     def each(reader):
         return {"answer_url": link(reader), "schools": listed(people[reader])}
