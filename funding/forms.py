@@ -128,7 +128,7 @@ class GiveForm(forms.Form):
             return cleaned
         formula_ = {name: cleaned[name] or 0 for name in FORMULA}
         schools = {group.pk: [] for group in cleaned["groups"]}
-        by_id = {}
+        by_id = {}  # a school in two groups is one object, so that its pupils are filled in for both
         for membership in Membership.objects.current().filter(group__in=schools).select_related("school"):
             schools[membership.group_id].append(by_id.setdefault(membership.school_id, membership.school))
         self.budgets, self.schools = [], list(by_id.values())

@@ -116,7 +116,7 @@ def remove_budget(request, budget):
 
 
 def _missing_figures(form):
-    """Warnings where the formula of `form` has no figures of their own for some of its schools."""
+    """Warnings about the schools whose pupils the formula of `form` leaves out, or takes from their old school."""
     if not (form.cleaned_data.get("per_pupil") or form.cleaned_data.get("per_disadvantaged")):
         return []
     figures = {"pupils": "there are"}

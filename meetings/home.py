@@ -26,7 +26,8 @@ def next_meetings(user, *, at_most=AHEAD):
 
 
 def open_meetings(user):
-    """The same for every meeting that the person's schools can still answer, however far ahead. Two queries."""
+    """{meeting: {school's id: its answer, or None}} for every meeting that the person's schools can still answer,
+    however far ahead. Two queries."""
     meetings = Meeting.objects.concerning(user, to_read=False).filter(group__in=list(roles_of(user).seats))
     return replies_to(list(meetings.open().for_listing()), user)
 

@@ -93,7 +93,8 @@ class ListImport(SchoolImport):
         """{number: the school or college that has it}, and colleges that someone typed without their number."""
         found, places = {}, {number: self.authorities.get(row["LA (code)"]) for number, (row, _) in batch.items()}
         for school in School.objects.defer("names").select_related("authority").filter(register_number__in=batch):
-            place, (_, values) = places[school.register_number], batch[school.register_number]
+            place = places[school.register_number]
+            _, values = batch[school.register_number]
             is_here = school.authority == place
             if is_here or _has_moved(school, place, values):
                 found[school.register_number] = school if is_here else found.get(school.register_number, school)
@@ -120,8 +121,8 @@ class ListImport(SchoolImport):
 
 
 def _has_moved(school, authority, values):
-    """Whether the row with `values` in the list of `authority` is `school` of another one. Its number isn't enough:
-    councils give the same numbers to different schools."""
+    """Whether `school`, which another council has, is the one that `authority` lists with `values`. Its number isn't
+    enough: councils give the same numbers to different schools."""
     if not authority or school.is_partner or school.authority.nation != authority.nation:
         return False
     if school.postcode and values.get("postcode"):

@@ -16,7 +16,7 @@ from django.utils.functional import cached_property
 from clusters.permissions.roles import BUDGET_HOLDERS
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import GOVERNORS, Job
-from clusters.schools.search import BARE_NAMES, NUMBER_WITH_LETTERS, name_match, postcode, searchable, words_to_find
+from clusters.schools.search import BARE_NAMES, NUMBER_IN_A_LIST, name_match, postcode, searchable, words_to_find
 from common.wording import count, short_school_name, told_apart
 
 
@@ -96,7 +96,8 @@ class SchoolQuerySet(ScopedQuerySet):
         whose number is taken there gets its old council's code before it: 801/2001."""
         taken = authority.schools.exclude(register_number="").exclude(pk__in=self).values("register_number")
         for school in self.schools().filter(register_number__in=taken).select_related("authority"):
-            school.register_number = f"{school.authority.code}/{school.register_number}"[:20]
+            longest = school._meta.get_field("register_number").max_length
+            school.register_number = f"{school.authority.code}/{school.register_number}"[:longest]
             school.save(update_fields=["register_number"])
         days = Func("moved_on", Value(timezone.localdate()), function="array_append")
         left = Func("moved_from", "authority", function="array_append")
@@ -181,7 +182,7 @@ class SchoolQuerySet(ScopedQuerySet):
         if start := postcode(typed):
             near = self.schools().filter(postcode__startswith=start)
             return near.order_by(CLOSED_LAST, "postcode", "name", "urn", "pk")
-        if NUMBER_WITH_LETTERS.fullmatch(number):
+        if NUMBER_IN_A_LIST.fullmatch(number):
             return self.schools().filter(register_number__in=[number, number.lower()])
         return self.named_like(typed)
 

@@ -9,7 +9,7 @@ from django.db.models.functions import Greatest
 
 CLOSE_ENOUGH = 0.45
 """Of the typed letters, in threes, so many must be in a school's names; pg_trgm's own limit forgives too little."""
-NUMBER_WITH_LETTERS = re.compile(r"\d{0,3}[A-Z]{0,2}[/-]?\d{4,}|\d{3}/\S+")
+NUMBER_IN_A_LIST = re.compile(r"\d{0,3}[A-Z]{0,2}[/-]?\d{4,}|\d{3}/\S+")
 """Of a school from a council's own list: EY123456, 3AB-0045 or 664/2001."""
 WHOLE_POSTCODE = re.compile(r"([A-Z]{1,2}\d[A-Z\d]?)(\d[A-Z]{2})")
 START_OF_POSTCODE = re.compile(r"([A-Z]{1,2}\d[A-Z\d]?)(?: (\d[A-Z]{0,2}))?")

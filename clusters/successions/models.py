@@ -104,7 +104,7 @@ class SuccessionQuerySet(ScopedQuerySet):
         links = links.select_related("predecessor", "successor")
         return [link for link in links if opens_in_place(link.predecessor, link.successor)]
 
-    def beside_their_old_schools(self, schools):
+    def added_early(self, schools):
         """Those of `schools` that are confirmed to open in the place of another of them, as a list."""
         links = self.replacing().filter(predecessor__in=schools, successor__in=schools).order_by("successor")
         links = links.select_related("predecessor", "successor")

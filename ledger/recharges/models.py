@@ -200,7 +200,7 @@ class RechargeQuerySet(ScopedQuerySet):
 
     def for_ticking(self, first_invoice=None):
         """The same, and the schools of one shared invoice by name, as one looks for them. Those of `first_invoice`, an
-        id, come before all others, and of them those that nobody has recorded as paid."""
+        id, come before all others. Among them, those already recorded as paid come last."""
         names = [
             Coalesce(NullIf(f"{school}__local_name", Value("")), f"{school}__name")
             for school in ("debtor_school", "creditor_school")

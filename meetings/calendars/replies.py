@@ -100,8 +100,8 @@ def _keep(reply, question, questions):
 
 
 def _accepts_for_another_school(question, questions):
-    """Whether someone with several schools said that this one sends someone else; or that it can't come, while they
-    come for another or it hasn't answered. Otherwise Accept may take back an earlier Decline."""
+    """Whether Accept is meant for another of the person's schools. It is if they named a substitute for this one. If
+    they said that this one can't come, they must still be expected for another: otherwise Accept undoes a Decline."""
     if _own_choice(question) == Answer.Choice.SENDING:
         return len(questions) > 1
     is_expected = any(not each.answer or _own_choice(each) == Answer.Choice.COMING for each in questions)

@@ -102,7 +102,7 @@ def bill_of(partnership, year):
     joining += [each for each in _awaited_academies(closed) if each not in in_year]
     invited = SchoolInvitation.objects.open().filter(group=partnership, starts_on__lt=date(year + 1, 9, 1))
     joining += [each.school for each in invited.for_listing() if each.school not in [*joined, *joining]]
-    added_early = Succession.objects.beside_their_old_schools(joined)
+    added_early = Succession.objects.added_early(joined)
     schools = [member for member in joined if not member.is_partner and member not in added_early]
     with_old_pupils = fill_in_pupils(schools) if scheme.pupil_pence else {}
     partners = members.budget_holders_by_school([member for member in joined if member.is_partner])

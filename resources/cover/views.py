@@ -191,13 +191,16 @@ def _offer(request, cover, person, *, then):
     elif not (schools or refusal):
         refusal = "Your school asked for this itself, or nobody there could come."
     form = AcceptForm(request.POST or None, schools=schools, candidates=people)
+    rows = _rows(cover)
+    if len(own) > 1 and len(schools) == 1:  # the form doesn't ask which
+        rows.append(("You’re answering for", schools[0]))
     pays = "" if cover.is_free else ". Once your school has confirmed them, they go on the monthly recharge"
     return form_page(
         request,
         form,
         lambda form: actions.accept(cover, **form.answer, by=person) and redirect(then),
         title=f"Cover at {cover.school}",
-        rows=_rows(cover) + ([("You’re answering for", schools[0])] if len(own) > len(schools) == 1 else []),
+        rows=rows,
         happens=[
             "The first school that accepts sends someone, and continues to pay them",
             f"{cover.school} says afterwards how many hours it was{pays}",
