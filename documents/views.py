@@ -1,6 +1,7 @@
 """Pages of a group's documents, and the way every uploaded file is handed out."""
 
 import logging
+from urllib.parse import quote
 
 from django.core.exceptions import ValidationError
 from django.http import FileResponse, Http404
@@ -12,7 +13,7 @@ from clusters.models import Group
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.guards import not_found, public, signed_in
-from common.pages import form_page
+from common.pages import form_page, next_page
 from common.pagination import page_of
 from documents import actions
 from documents.forms import AddForm, ChangeForm, ReplaceForm
@@ -73,6 +74,7 @@ def list_(request, group):
         "group": group,
         "page": page_of(group.documents.not_withdrawn().for_listing(), request),
         "may_manage": may_manage,
+        "and_back": f"?next={quote(request.get_full_path())}" if request.GET else "",
         "withdrawn": group.documents.withdrawn().for_listing() if may_manage else [],
     }
     return render(request, "documents/list.html", context)
@@ -126,7 +128,7 @@ def replace(request, document):
         in_summary=True,
         button="Upload it",
         done="The new version has been added.",
-        back=_list(document.group),
+        back=next_page(request) or _list(document.group),
         back_name="Documents",
     )
 
@@ -141,7 +143,7 @@ def change(request, document):
         lambda form: actions.change(form.instance, seen=form.seen, by=request.user),
         title=f"Change {document}",
         lead=f"Nobody gets an email. If it’s public, anyone can save version {newest.number} ({newest.file_name}).",
-        back=_list(document.group),
+        back=next_page(request) or _list(document.group),
         back_name="Documents",
     )
 
@@ -162,7 +164,7 @@ def withdraw(request, document):
         button="Withdraw it",
         stops=True,
         done=f"“{document}” is withdrawn. You can put it back.",
-        back=_list(document.group),
+        back=next_page(request) or _list(document.group),
         back_name="Documents",
     )
 

@@ -48,7 +48,7 @@ def replies_to(meetings, user):
 
 
 def is_waiting(replies):
-    """Whether a school's answer is missing among those of `next_meetings`."""
+    """Whether a school's answer is missing among those that `replies_to` gives for a meeting."""
     return None in replies.values()
 
 

@@ -122,7 +122,7 @@ def test_a_business_manager_asks_for_money_as_the_senco_of_another_school(cast, 
 
     page = sign_in(cast.sbm).get(reverse("funding:ask", args=[budget.pk], query={"school": cast.brook_lane.pk}))
 
-    assert page.status_code == 200
+    assert f"For {cast.brook_lane}" in words(page)
 
 
 def test_after_answering_for_one_school_the_other_is_still_waiting(cast, client):
@@ -238,13 +238,21 @@ def test_a_booking_warns_of_the_closed_days_of_each_school_until_one_is_chosen(c
 def test_requests_for_help_name_the_school_that_is_asked(cast, head, sign_in):
     factories.membership(cast.partnership, cast.ferndale)
     asking, both = sign_in(cast.organiser), [cast.moss_bank.pk, cast.ferndale.pk]
-    press(
-        asking,
-        submit(asking, "partnerships:ask_for_help", cast.partnership.slug, theme="Maths", text="X", schools=both),
-    )
+    check = submit(asking, "partnerships:ask_for_help", cast.partnership.slug, theme="Maths", text="X", schools=both)
+    assert f"For {cast.brook_lane}." in words(check)
+    press(asking, check)
     client = sign_in(head)
 
     assert "Brook Lane asks Ferndale" in words(client.get(reverse("to_do")))
     assert "Brook Lane asks Ferndale" in words(
         client.get(reverse("partnerships:support", args=[cast.partnership.slug]))
     )
+
+
+def test_an_offered_place_leads_back_to_the_school_that_offers_it(cast, head, sign_in, opened, on):
+    course = opened(on())
+    (place,) = places.reserve(course, cast.moss_bank, by=head)
+
+    offered = submit(sign_in(head), "training:give_place", place.pk, chosen=cast.brook_lane.pk)
+
+    assert offered.redirect_chain == [(course.url_for(cast.moss_bank), 302)]

@@ -54,10 +54,11 @@ def changed(course, news, *, is_urgent, by):
 
 def price_changed(course, before, *, by):
     """Schools that still pay for a place, in their summary. An unsent line about the price `before` is taken back."""
-    line = "The price of the whole course is now: {}. The place your school cancelled late still counts"
-    outbox.take_back(line.format(before.expected_price), about=course)
-    to = _who_books_for(course.places.cancelled_late())
-    outbox.tell(line.format(course.expected_price), to=to, about=course, must_act=True, by=by)
+    line = "The price of the whole course is now: {}. The place that {} cancelled late still counts"
+    for school in {place.school for place in course.places.cancelled_late().by_school()}:
+        outbox.take_back(line.format(before.expected_price, school.short_name), about=course)
+        news = line.format(course.expected_price, school.short_name)
+        outbox.tell(news, to=who_books([school]), about=course, must_act=True, by=by)
 
 
 def confirmed(course, *, is_short=False, free_until=None, by):

@@ -25,8 +25,9 @@ def urgent(request, *, by):
 
 def named(request, schools, *, by):
     """The `schools` that it names as partners. Their people take no part in the decision, so they must hear of it."""
-    line = f"{request.asks}. If your school doesn’t take part in that, tell the group’s organisers"
-    tell_members(line, to=members.budget_holders(schools), about=request.budget, must_act=True, by=by)
+    for school, people in members.budget_holders_by_school(schools):
+        line = f"{request.asks}. If {school.short_name} doesn’t take part in that, tell the group’s organisers"
+        tell_members(line, to=people, about=request.budget, must_act=True, by=by)
 
 
 def can_wait(request, *, by):
@@ -37,8 +38,9 @@ def can_wait(request, *, by):
 
 
 def no_longer_named(request, schools, *, by):
-    line = f"{request.school.short_name} no longer names your school in its request"
-    tell_members(line, to=members.budget_holders(schools), about=request.budget, by=by)
+    for school, people in members.budget_holders_by_school(schools):
+        line = f"{request.school.short_name} no longer names {school.short_name} in its request"
+        tell_members(line, to=people, about=request.budget, by=by)
 
 
 def vote_again(request, people, *, by):

@@ -3,11 +3,12 @@
 import pytest
 from django.urls import reverse
 
+from common.pagination import ROWS
 from documents import actions
 from documents.models import Document
 from tests import factories
 from tests.documents.files import EXE, PDF, checked, upload
-from tests.pages import pages_in, press, queries, send, text
+from tests.pages import follow, pages_in, press, queries, send, text
 
 
 @pytest.fixture
@@ -209,3 +210,14 @@ def test_the_latest_minutes_come_first_and_other_documents_by_title(cast):
         Document.objects.create(group=cast.cluster, title=title, kind=kind)
 
     assert [str(each) for each in Document.objects.for_listing()] == ["Monday", "Friday", "Alpha", "Beta"]
+
+
+@pytest.mark.parametrize("link", ["Change<", "Withdraw<"])
+def test_the_second_page_is_where_one_comes_back_to(cast, organiser, documents, link):
+    for number in range(ROWS + 2):
+        actions.add(Document(group=cast.cluster, title=f"Paper {number}", kind="other"), checked(), by=cast.organiser)
+    second = f"{documents}?page=2"
+
+    done = press(organiser, follow(organiser, organiser.get(second), link))
+
+    assert done.redirect_chain == [(second, 302)]

@@ -99,7 +99,7 @@ def test_people_hear_that_a_partner_is_dropped_and_that_it_can_wait(cast, money,
 
     requests.save(asks, lines=list(asks.lines.all()), by=cast.member)
 
-    assert "no longer names your school" in news_to(cast.third)[-1]
+    assert "no longer names Ferndale" in news_to(cast.third)[-1]
     assert "can wait for the panel" in news_to(cast.organiser)[-1]
 
 

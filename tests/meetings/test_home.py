@@ -51,13 +51,13 @@ def test_an_answer_of_a_colleague_is_enough_until_the_meeting_moves(cast, meetin
 def test_what_was_just_answered_stays_in_place_for_some_minutes(cast, meeting, now):
     answer(meeting, cast.moss_bank, choice=Answer.Choice.COMING, by=cast.member)
 
-    (question,) = home.questions(cast.member, home.next_meetings(cast.member))
+    (question,) = home.questions(cast.member, home.open_meetings(cast.member))
     assert question.sentence == "You’re coming"
     # A colleague doesn't look for it.
-    assert home.questions(cast.sbm, home.next_meetings(cast.sbm)) == []
+    assert home.questions(cast.sbm, home.open_meetings(cast.sbm)) == []
 
     now.shift(timedelta(minutes=10))
-    assert home.questions(cast.member, home.next_meetings(cast.member)) == []
+    assert home.questions(cast.member, home.open_meetings(cast.member)) == []
 
 
 def test_a_school_in_two_groups_is_asked_by_both_until_it_has_answered_both(cast, draft, meeting):
@@ -139,6 +139,6 @@ def test_the_home_page_asks_as_often_for_five_meetings_as_for_one(cast, draft, m
     roles_of(person), members.schools_of(person)
 
     with django_assert_num_queries(2):
-        ahead = home.next_meetings(person)
+        ahead = home.open_meetings(person)
     with django_assert_num_queries(2):
         assert len(home.questions(person, ahead)) == min(meetings, 3)

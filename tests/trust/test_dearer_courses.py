@@ -173,7 +173,7 @@ def test_a_school_that_cancelled_late_hears_that_it_fell_short(cast, opened, on,
     for other in others:
         assert not places.cancel(other, by=cast.organiser).still_pays
 
-    assert sum("cancelled late may cost more" in line for line in news_to(cast.sbm)) == lines
+    assert sum("Moss Bank cancelled late may cost more" in line for line in news_to(cast.sbm)) == lines
 
 
 @pytest.fixture
@@ -216,3 +216,19 @@ def test_a_shortfall_that_was_made_up_in_time_does_not_count_after_a_price_rise(
 
     now.move_to("2026-12-17T09:00Z")
     assert not places.cancel(place, by=cast.sbm).still_pays
+
+
+def test_a_school_that_cancelled_late_hears_only_the_latest_price(cast, opened, on, now, news_to):
+    course = opened(on(), minimum=1)
+    (place,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
+    places.reserve(course, cast.brook_lane, by=cast.organiser)
+    courses.confirm(course, by=cast.organiser)
+    now.move_to(TOO_LATE)
+    places.cancel(place, by=cast.sbm)
+
+    change(course, by=cast.organiser, net_pence=900_00)
+    change(fresh(course), by=cast.organiser, net_pence=800_00)
+
+    (line,) = [line for line in news_to(cast.sbm) if "still counts" in line]
+    assert "£800.00" in line
+    assert "The place that Moss Bank cancelled late" in line

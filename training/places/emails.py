@@ -29,11 +29,11 @@ def fell_short(course, schools, free_until):
 
 def late_places_cost_more(course):
     """Schools that still pay for a place that they cancelled, in their summary, once a day."""
-    line = "It’s below its minimum after more cancellations, "
-    line += "so the place your school cancelled late may cost more than planned"
-    schools = {place.school for place in course.places.cancelled_late().by_school()}
-    outbox.take_back(line, about=course)
-    outbox.tell(line, to=who_books(schools), about=course, must_act=True)
+    for school in {place.school for place in course.places.cancelled_late().by_school()}:
+        line = "It’s below its minimum after more cancellations, "
+        line += f"so the place that {school.short_name} cancelled late may cost more than planned"
+        outbox.take_back(line, about=course)
+        outbox.tell(line, to=who_books([school]), about=course, must_act=True)
 
 
 def moved_up(course, places):

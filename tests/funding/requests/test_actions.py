@@ -39,7 +39,7 @@ def test_a_school_that_another_one_names_hears_of_it(money, cast, told):
     actions.save(request, lines=list(request.lines.all()), partners=[cast.brook_lane], by=cast.member)
 
     news = "Moss Bank and Brook Lane ask for £1,000.00"
-    objects = f"{news}. If your school doesn’t take part in that, tell the group’s organisers"
+    objects = f"{news}. If Brook Lane doesn’t take part in that, tell the group’s organisers"
     assert told()[cast.organiser.email] == [objects]  # once, though they also run the budget
 
 

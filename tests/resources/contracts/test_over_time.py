@@ -24,6 +24,7 @@ def test_a_leaver_that_owes_nothing_is_promised_no_invoice(cast, contract, membe
 
     checked = submit(sign_in(cast.sbm), "resources:leave_contract", member.pk, **day_in("last_day", date(2026, 12, 31)))
 
+    assert f"School {cast.moss_bank}" in words(checked)
     assert "£0.00" in words(checked)
     assert "add a shared invoice" not in words(checked)
 
