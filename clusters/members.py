@@ -22,6 +22,7 @@ from clusters.schools.models import school_names
 from common.wording import listed, lower_first
 
 NOBODY_TOLD = "Nobody was told, because nobody has signed up there yet. Please contact them."
+NOBODY_THERE = "Nobody at {} can answer in the portal at the moment. Please contact them"
 ENOUGH_ORGANISERS = 2
 """With fewer, nobody stands in for the one who is away, and nobody is left to hand over when they go."""
 
@@ -189,6 +190,11 @@ def not_signed_up(leaders):
     missing = [str(school) for school, people in leaders if not people]
     verb = "haven’t" if len(missing) > 1 else "hasn’t"
     return [f"{listed(missing)} {verb} signed up yet. Please contact them"] if missing else []
+
+
+def why_not_told(school):
+    """A sentence, without its full stop, if `school` has neither a head teacher nor a business manager; else empty."""
+    return "" if budget_holders([school]) else NOBODY_THERE.format(school)
 
 
 def budget_holders_by_school(schools):

@@ -26,11 +26,11 @@ def people_of(panel):
     return [member.person for member in panel.select_related("person")]
 
 
-def nobody_decides(budget, *, about, is_urgent=False):
+def nobody_decides(budget, *, about, is_urgent=False, has_panel=False):
     """Whoever chooses the panel or, where there is no such person, the officers."""
     runs = list(who_runs(budget))
     to = runs or members.officers_of(budget.group.authority)
-    said = {"is_urgent": is_urgent, "has_organiser": bool(runs)}
+    said = {"is_urgent": is_urgent, "has_panel": has_panel, "has_organiser": bool(runs)}
     outbox.send("funding/emails/nobody_decides", to=to, about=about, budget=budget, **said)
 
 

@@ -35,6 +35,7 @@ def nobody_issues(invoice):
     line = "Its schools are sharing a cost, and nobody can issue the recharges. Invite an organiser"
     url = reverse("clusters:invite_to_group", args=[group.slug])
     to = people_with(WHO_MAY[Permission.GROUP_INVITE_PEOPLE], on=group)
+    outbox.take_back(line, about=group)  # once in a summary
     outbox.tell(line, to=to, about=group, url=url, must_act=True)
 
 

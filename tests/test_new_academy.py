@@ -73,8 +73,9 @@ def test_a_formula_without_pupils_says_nothing_of_them(cast, sign_in):
 
 
 @pytest.mark.parametrize("rates", [{"school_pence": 0, "pupil_pence": 100}, {"school_pence": 300_00, "pupil_pence": 0}])
-def test_an_academy_that_is_added_early_pays_no_fee_beside_its_old_school(cast, sign_in, rates):
-    early = factories.school("Brook Lane Academy", opened_on=date(2027, 4, 1), pupils=None)
+@pytest.mark.parametrize("opens_on", [date(2027, 4, 1), date(2026, 11, 1), None])
+def test_an_academy_that_is_added_early_pays_no_fee_beside_its_old_school(cast, sign_in, rates, opens_on):
+    early = factories.school("Brook Lane Academy", opened_on=opens_on, pupils=None)
     factories.membership(cast.partnership, early, starts_on=date(2027, 1, 15))
     School.objects.filter(pk=cast.brook_lane.pk).update(closes_on=date(2027, 3, 31))
     successions.confirm(follows(early, cast.brook_lane), by=cast.officer)

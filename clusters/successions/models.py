@@ -28,6 +28,11 @@ def opens_in_place(school, successor):
     return bool(successor.opened_on) and successor.opened_on > (school.closes_on or timezone.localdate()) - before
 
 
+def _is_new(school, successor):
+    """Whether `successor` opens in place of `school` or, whatever its dates say, hasn't been in a census yet."""
+    return opens_in_place(school, successor) or (successor.pupils is None and school.pupils is not None)
+
+
 def day_of_move(school, successor):
     """The day on which `successor` takes the place of `school`, or None if the register does not say. One that was
     there before takes it when `school` closes."""
@@ -108,7 +113,7 @@ class SuccessionQuerySet(ScopedQuerySet):
         """Those of `schools` that are confirmed to open in the place of another of them, as a list."""
         links = self.replacing().filter(predecessor__in=schools, successor__in=schools).order_by("successor")
         links = links.select_related("predecessor", "successor")
-        return list(dict.fromkeys(link.successor for link in links if opens_in_place(link.predecessor, link.successor)))
+        return list(dict.fromkeys(link.successor for link in links if _is_new(link.predecessor, link.successor)))
 
     def with_something_to_move(self):
         """Those whose old school is in a group, or was until it closed, or still has people."""

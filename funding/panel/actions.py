@@ -245,7 +245,7 @@ def _refuse_without_votes(request, seats):
     """Where the panel votes, more must be for an award than against it."""
     if not request.budget.has_votes or request.is_urgent:
         return
-    if not seats:
+    if all(seat.interest for seat in seats):
         raise ValidationError("Nobody who can vote on this has joined the panel yet.")
     votes = count_votes(seats)
     if votes["yes"] <= votes["maybe"]:

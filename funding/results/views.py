@@ -31,7 +31,7 @@ def review(request, asks):
         ReviewForm(request.POST or None, instance=there or Review(request=asks, spent_pence=asks.own_award_pence)),
         lambda form: actions.review(form.instance, seen=form.initial, by=request.user),
         title="What came of it?",
-        lead=f"“{asks}”. You said that it works if: {asks.worked_if}",
+        lead=f"“{asks}”. You said that it works if: {asks.worked_if}" if asks.worked_if else f"“{asks}”.",
         check=lambda form: _check_review(asks, form),
         button="Save",
         happens=["Other schools can learn from what you write"],

@@ -9,7 +9,7 @@ from clusters.permissions.table import WHO_MAY, Permission
 from common import dates
 from common.wording import listed
 from funding.emails import PLAN_NEXT, nobody_decides, people_of, who_asks, who_runs
-from funding.panel.seats import why_no_part
+from funding.panel.seats import seats_of, why_no_part
 from outbox import actions as outbox
 
 
@@ -39,12 +39,14 @@ def removed(budget, day, *, by):
 
 
 def to_read(round):
-    """The panel, with what the schools have sent; and whoever can find someone, if nobody could record a decision."""
+    """The panel, with what the schools have sent; and whoever can find someone, if nobody could vote or record."""
     requests, to = round.requests.undecided().for_listing(), people_of(round.budget.panel.accepted())
     if requests and not to and (round.budget.has_votes or not who_runs(round.budget)):
         nobody_decides(round.budget, about=round)
     elif requests:
         outbox.send("funding/rounds/emails/to_read", to=to, about=round, round=round, requests=requests)
+        if round.budget.has_votes and any(all(seat.interest for seat in seats_of(each)) for each in requests):
+            nobody_decides(round.budget, about=round, has_panel=True)
         recorders = people_with(WHO_MAY[Permission.FUNDING_RUN], on=round.budget.group)
         if left := [request for request in requests if all(why_no_part(each, request) for each in recorders)]:
             _nobody_records(round, left)

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from django.db.models import Exists, Max, OuterRef, Q
-from django.db.models.functions import Greatest
+from django.db.models.functions import Greatest, Least
 from django.utils import timezone
 
 from accounts.models import ERASED, User
@@ -49,9 +49,10 @@ def _left(moment):
     people = User.objects.filter(is_staff=False).exclude(email__endswith=ERASED)
     last_job = Max("posts__ends_on", filter=Q(posts__accepted_at__isnull=False))
     last_offer = Max("posts__offered_at__date", filter=Q(posts__accepted_at=None))
-    left_on = Greatest(last_job, last_offer, Max("grants_received__ends_on"))
+    last_read = Max(Least("grants_received__ends_on", "grants_received__group__closed_at__date"))
+    left_on = Greatest(last_job, last_offer, last_read)
     people = people.annotate(has_job=Exists(jobs), left_on=left_on)
-    reads = Grant.objects.not_ended().filter(to_person=OuterRef("pk"))
+    reads = Grant.objects.not_ended().filter(to_person=OuterRef("pk"), group__closed_at=None)
     gone = people.filter(~Exists(reads), has_job=False, joined_at__isnull=False, left_on__lt=moment)
     never_came = (
         people.filter(joined_at=None).annotate(asked_at=Max("invitations__sent_at")).filter(asked_at__lt=moment)
@@ -78,7 +79,7 @@ PERIODS = [
         forget=lambda ticket: Ticket.objects.filter(pk=ticket.pk).update(needs=""),
     ),
     Period(
-        "Bookings that nobody confirmed",
+        "Event tickets that nobody confirmed by email",
         days=2,
         older_than=lambda moment: Ticket.objects.filter(confirmed_at=None, asked_at__lt=moment),
         forget=lambda ticket: ticket.delete(),

@@ -148,6 +148,8 @@ def why_not_undone_by(user, payment):
     payer, payee = payment.payer, payment.payee
     has_leaders = is_member(payer) and not is_deserted(payer)
     if payment.confirmed_at and has_leaders and not speaks_for(payer, user):
+        if not members.budget_holders([payer]):
+            return f"This payment is confirmed. Only {payer} can undo it, once it has someone in the portal again."
         return f"This payment is confirmed. Ask the business manager of {payer} to undo it."
     manages = manages_money(payment.recharge.invoice.group_id, user)
     if payment.confirmed_at and not has_leaders and (not manages or works_at(payee, user)):

@@ -4,6 +4,8 @@ from django.core.exceptions import PermissionDenied, ValidationError
 from django.shortcuts import redirect, render
 from django.urls import reverse
 
+from clusters import members
+from clusters.members import NOBODY_THERE
 from clusters.models import School
 from clusters.permissions.guard import requires
 from clusters.permissions.roles import may_anywhere
@@ -14,7 +16,7 @@ from common.money import pounds
 from common.pages import form_page, press
 from common.wording import count
 from ledger.models import Payment, Recharge
-from ledger.parties import is_deserted
+from ledger.parties import is_member
 from ledger.payments import actions, matching
 from ledger.payments.forms import BankFileForm, PaymentForm, UndoForm
 
@@ -108,8 +110,12 @@ def _confirm(chosen, *, gone, by):
 def undo_payment(request, payment):
     """Undo a payment, with the reason that both sides read."""
     amount = payment.amount
-    closed = [side for side in (payment.payer, payment.payee) if is_deserted(side)]
-    told = [f"{school} has closed, so nobody there gets an email" for school in closed]
+    schools = members.budget_holders_by_school([side for side in (payment.payer, payment.payee) if is_member(side)])
+    not_told = [
+        f"{school} has closed, so nobody there gets an email" if school.is_closed else NOBODY_THERE.format(school)
+        for school, leaders in schools
+        if not leaders
+    ]
     return form_page(
         request,
         UndoForm(request.POST or None),
@@ -119,12 +125,12 @@ def undo_payment(request, payment):
         happens=[
             f"{payment.payer} owes {payment.payee} {amount} again",
             *_refunds_that_stay(payment),
-            *(told or ["Both get an email with your reason"]),
+            *(not_told or ["Both get an email with your reason"]),
         ],
         refusal=actions.why_not_undone_by(request.user, payment),
         button="Undo the payment",
         stops=True,
-        done="The payment has been undone." + ("" if closed else " We’re telling both sides."),
+        done="The payment has been undone." + ("" if not_told else " We’re telling both sides."),
         back=payment.recharge,
     )
 

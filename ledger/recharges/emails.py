@@ -37,8 +37,11 @@ def late(recharges, *, by):
         },
     )
     for school, leaders in people:
+        theirs = [each for each in recharges if each.payer == school]
         if school.is_closed and not leaders:
-            _nobody_to_remind(school, [each for each in recharges if each.payer == school])
+            _nobody_to_remind(school, theirs)
+        elif not leaders:
+            _nobody_there(school, theirs)
     for fund, its_managers in managers:
         if not its_managers:
             _nobody_manages(fund, owed={each.payee for each in recharges if each.payer == fund})
@@ -50,12 +53,23 @@ def _nobody_manages(fund, *, owed):
     outbox.tell(line, to=members.budget_holders(owed), about=fund.group, must_act=True)
 
 
+def _nobody_there(school, recharges):
+    """Whoever waits for the money of a `school` without leaders, in their summary."""
+    line = f"A payment from {school} is overdue, and nobody there gets our reminders. Please contact the school"
+    for recharge in recharges:
+        outbox.tell(line, to=_who_waits(recharge.payee), about=recharge, must_act=True)
+
+
+def _who_waits(payee):
+    return members.budget_holders([payee]) if is_member(payee) else people_with(MONEY_MANAGERS, on=payee.group)
+
+
 def _nobody_to_remind(school, recharges):
     """Whoever waits for the money of a closed `school` would think that it's being reminded. They are told once,
     and again when the latest due date among what is late changes."""
     for payee in dict.fromkeys(each.payee for each in recharges):
         theirs = [each for each in recharges if each.payee == payee]
-        to = members.budget_holders([payee]) if is_member(payee) else people_with(MONEY_MANAGERS, on=payee.group)
+        to = _who_waits(payee)
         said = {"school": school, "recharges": theirs, "total": pounds(sum(each.unrecorded_pence for each in theirs))}
         once = f"owes {label_of(payee)} {max(each.due_on for each in theirs)}"
         outbox.send("ledger/recharges/emails/nobody_to_remind", to=to, about=school, once=once, **said)

@@ -4,7 +4,7 @@ from django.utils import timezone
 
 from clusters import members
 from clusters.permissions.people import people_with
-from clusters.permissions.table import WHO_MAY, Permission
+from clusters.permissions.table import MONEY_MANAGERS, WHO_MAY, Permission
 from common.money import pounds
 from common.wording import possessive
 from ledger.emails import nobody_issues
@@ -27,6 +27,8 @@ def agreed(share, *, is_last, vat_is_new, by):
     outbox.tell(f"{share.school} agreed its share", to=to, about=share.invoice, by=by)
     if is_last:
         outbox.tell(VAT_IS_NEW if vat_is_new else ALL_AGREED, to=to, about=share.invoice, by=by)
+        if not (share.invoice.group.is_closed or people_with(MONEY_MANAGERS, on=share.invoice).exists()):
+            nobody_issues(share.invoice)
 
 
 def agreed_over_question(share, question, *, by):

@@ -3,6 +3,7 @@
 from django.shortcuts import redirect, render
 from django.urls import reverse
 
+from clusters import members
 from clusters.models import School
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
@@ -68,7 +69,12 @@ def reply(request, invoice):
 
     def act(form):
         said = form.cleaned_data
-        return actions.reply(said["share"], text=said["reply"], seen=request.POST.get("seen"), by=request.user).invoice
+        return actions.reply(said["share"], text=said["reply"], seen=request.POST.get("seen"), by=request.user)
+
+    def done(share):
+        if nobody := members.why_not_told(share.school):
+            return f"Your answer is saved. {nobody}."
+        return "We’ve sent your answer and asked the school to agree again."
 
     form = ReplyForm(request.POST or None, invoice=invoice, initial={"share": request.GET.get("share")})
     return form_page(
@@ -79,7 +85,7 @@ def reply(request, invoice):
         lead=form.question,
         button="Send the answer",
         refusal=invoice.why_closed,
-        done="We’ve sent your answer and asked the school to agree again.",
+        done=done,
         back=invoice,
     )
 

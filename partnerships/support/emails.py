@@ -79,7 +79,8 @@ def written(offer, *, by):
     asked = offer.other(offer.written_for)
     for school in (asked, offer.written_for):
         outbox.take_back(_keeps_private(school), about=offer)
-    _send("written", offer, asked, by=by, may_repeat=True)  # the same words may be sent again after a no
+    also = who_offered(offer) if asked == offer.school else []
+    _send("written", offer, asked, also=also, by=by, may_repeat=True)  # the same words may be sent again after a no
 
 
 def kept_private(offer, school, *, by):

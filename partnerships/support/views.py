@@ -122,25 +122,27 @@ def help_offer(request, offer):
     def act(form):
         actions.offer(offer, text=form.cleaned_data["text"], by=request.user)
 
-    declined = f"{asked.school.short_name} will hear that you can’t help this time."
+    name = asked.school.short_name
+    nobody = "" if heads_by_school([asked.school])[asked.school_id] else members.NOBODY_THERE.format(name)
+    declined = "Your answer is saved." if nobody else f"{name} will hear that you can’t help this time."
     if request.POST.get("text", "").split() not in ([], offer.text.split()):
         declined += " We haven’t sent what you typed."
     return form_page(
         request,
         OfferForm(request.POST or None, initial={"text": offer.text}),
         act,
-        title=f"Can {offer.school.short_name} help {asked.school.short_name} with {asked.topic}?",
+        title=f"Can {offer.school.short_name} help {name} with {asked.topic}?",
         lead=f"“{asked.text}”",
         warnings=[f"{offer.school.short_name} has said that it can’t help this time."] if offer.declined_at else [],
         happens=[
-            f"We send your offer to the head teacher of {asked.school.short_name}",
-            f"Nothing is agreed until {asked.school.short_name} accepts",
+            nobody or f"We send your offer to the head teacher of {name}",
+            f"Nothing is agreed until {name} accepts",
             *([f"You can answer until {dates.day(asked.last_day)}"] if asked.is_open else []),
         ],
         refusal=f"{asked.school} has already accepted your offer." if offer.accepted_at else offer.why_not_answered,
         button="Change the offer" if offer.offered_at else "Offer help",
         instead=("We can’t this time", lambda _: actions.decline(offer, by=request.user), declined),
-        done=f"We’re telling {asked.school.short_name}.",
+        done=f"Your offer is saved. {nobody}." if nobody else f"We’re telling {name}.",
         back=reverse("partnerships:support", args=[asked.group.slug]),
         may_go_back=request.user.has_perm(Permission.PARTNERSHIP_VIEW, asked.group),
         back_name="Schools helping schools",

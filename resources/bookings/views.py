@@ -6,6 +6,7 @@ from django.core.exceptions import ValidationError
 from django.shortcuts import redirect, render
 from django.utils import timezone
 
+from clusters.members import NOBODY_THERE
 from clusters.models import School
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
@@ -216,6 +217,11 @@ def decide(request, booking):
             return approved
         return actions.reject(booking, reason=form.cleaned_data["reason"], by=request.user)
 
+    def done(_):
+        if not emails.borrowers(booking):
+            return f"The answer is saved. {NOBODY_THERE.format(booking.school)}."
+        return f"The answer is saved. {booking.school} gets an email."
+
     return form_page(
         request,
         DecideForm(request.POST or None),
@@ -226,7 +232,7 @@ def decide(request, booking):
         told=emails.who_is_told(booking),
         button="Save the answer",
         refusal=booking.why_closed or ("" if booking.is_asked else "This booking has already been approved."),
-        done=f"The answer is saved. {booking.school} gets an email.",
+        done=done,
         back=booking,
     )
 

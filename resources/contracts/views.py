@@ -9,7 +9,8 @@ from django.utils import timezone
 from clusters import members
 from clusters.models import Group
 from clusters.permissions.guard import requires
-from clusters.permissions.table import Permission
+from clusters.permissions.people import people_with
+from clusters.permissions.table import MONEY_MANAGERS, Permission
 from common import dates
 from common.exports import amount, csv_response
 from common.facts import facts
@@ -281,8 +282,10 @@ def leave_contract(request, member):
             follows = "The group’s organisers will see this in their daily summary"
         elif member.pays_supplier:
             follows = "Your school pays the supplier what’s still owed. The group’s organisers are told"
-        else:
+        elif people_with(MONEY_MANAGERS, on=contract.group).exists():
             follows = "The group’s organisers are told what’s still owed, and add a shared invoice for it"
+        else:
+            follows = "The group has no organiser. Once it has one, they add a shared invoice for what’s still owed"
         return {
             "title": "Check before you leave",
             "lead": "",

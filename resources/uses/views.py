@@ -37,6 +37,8 @@ def used_page(request, row, *, title, rows):
             happens = [happens[0], "If you change it, nothing at all is charged in the portal"]
         else:
             happens = ["Nothing is charged in the portal"]
+    elif not (row.is_free or answers) and (nobody := members.why_not_told(other)):
+        warnings = [f"{nobody}."]
     if row.is_free:
         happens = ["Nothing is charged"]
     if row.ends_at > timezone.now():  # only cover can be agreed before its end
@@ -83,4 +85,6 @@ def _what_was_saved(row, other):
         return "Saved."
     if row.agreed_at:
         return "Both schools have agreed it."
-    return f"Saved. {DESERTED.format(other)}" if is_deserted(other) else f"Saved. {other} is asked to confirm it."
+    if is_deserted(other):
+        return f"Saved. {DESERTED.format(other)}"
+    return f"Saved. {members.why_not_told(other) or f'{other} is asked to confirm it'}."

@@ -148,9 +148,11 @@ def enter(session, entered, *, by):
 def _keep_result(place, result, *, by):
     if result == place.result:
         return  # a list is pasted again once it has the certificates' numbers
+    had_passed = place.has_passed
     place.result, place.version = result, place.version + 1
     place.save()
-    newly_awarded = award_or_withdraw(place, by=by)
+    # Another mark doesn't bring back a qualification that was deleted.
+    newly_awarded = place.has_passed != had_passed and award_or_withdraw(place, by=by)
     if result is not None and not newly_awarded:
         emails.result(place, by=by)
 

@@ -5,6 +5,7 @@ from io import StringIO
 
 import time_machine
 from django.core.management import call_command
+from django.urls import reverse
 from django.utils import timezone
 
 from funding.models import CostLine, FundingRequest
@@ -26,6 +27,7 @@ def test_what_it_was_for_stays_and_what_pupils_need_goes(money, cast, sign_in):
     shown = words(client.get(request.get_absolute_url()))
     assert request.title in shown
     assert "Tried" not in shown
+    assert "it works if" not in words(sign_in(cast.member).get(reverse("funding:review", args=[request.pk])))
     assert "The panel’s reason, questions and advice, and any disagreement" in words(client.get("/privacy/"))
 
 

@@ -16,7 +16,7 @@ from django.utils import timezone
 from accounts import actions as accounts
 from accounts.models import Invitation, User
 from clusters import history
-from clusters.models import HistoryLine, Post, Qualification
+from clusters.models import Group, HistoryLine, Post, Qualification
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from home.personal_data.actions import erase
@@ -250,6 +250,16 @@ def test_someone_who_only_audited_the_accounts_long_ago_is_erased(cast):
     call_command("retention", "--apply", stdout=StringIO())
 
     assert not User.objects.filter(email=auditor.email).exists()
+
+
+@pytest.mark.parametrize(("years", "is_kept"), [(1, True), (3, False)])
+def test_an_auditor_of_a_group_that_has_closed_is_erased_two_years_later(cast, years, is_kept):
+    auditor = cast.of_cluster.auditor
+    Group.objects.filter(pk=cast.cluster.pk).update(closed_at=timezone.now() - timedelta(days=365 * years))
+
+    call_command("retention", "--apply", stdout=StringIO())
+
+    assert User.objects.filter(email=auditor.email).exists() == is_kept
 
 
 def test_the_name_of_someone_who_never_answered_goes_from_the_history(cast):

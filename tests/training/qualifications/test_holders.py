@@ -2,6 +2,7 @@
 
 from datetime import date, timedelta
 
+import pytest
 from django.utils import timezone
 
 from clusters.models import Qualification
@@ -62,7 +63,8 @@ def test_the_right_person_is_reminded_once_the_holder_is_corrected(cast, told):
     assert cast.deputy.email in told()
 
 
-def test_pasting_the_same_result_again_does_not_bring_back_what_the_school_deleted(cast, opened, on, now):
+@pytest.mark.parametrize("result", [80, 85])
+def test_entering_a_pass_again_does_not_bring_back_what_the_school_deleted(cast, opened, on, now, result):
     course = opened(on(), pass_mark=60)
     (place,), session = reserve_places(course, cast.moss_bank, by=cast.sbm), course.sessions.get()
     now.move_to(session.ends_at)
@@ -70,6 +72,6 @@ def test_pasting_the_same_result_again_does_not_bring_back_what_the_school_delet
     actions.enter(session, {place: {"result": 80}}, by=cast.organiser)
     actions.remove(Qualification.objects.get(), school=cast.moss_bank, by=cast.sbm)
 
-    actions.enter(session, {place: {"result": 80}}, by=cast.organiser)
+    actions.enter(session, {place: {"result": result}}, by=cast.organiser)
 
     assert not Qualification.objects.exists()

@@ -1,0 +1,167 @@
+"""While a school or a group has nobody who can act, no page says that someone is told, and others hear of it."""
+
+from datetime import date, timedelta
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.urls import reverse
+
+from funding.panel import actions as panel
+from funding.rounds import actions as rounds
+from ledger import actions as ledger
+from ledger import tasks
+from ledger.payments import actions as payments
+from ledger.shares import actions as shares
+from partnerships.models import HelpRequest
+from partnerships.support import actions as support
+from resources.bookings import actions as bookings
+from resources.contracts import actions as contracts
+from resources.models import Contract, ContractMember
+from tests import factories
+from tests.pages import day_in, press, submit, words
+from tests.present import now
+from tests.resources.conftest import draft, minibus, share
+from tests.resources.helpers import at
+from tests.test_who_can_act import leave, money, shared, to_do
+
+__all__ = ["draft", "minibus", "money", "now", "share"]
+
+
+def test_an_urgent_request_whose_decider_has_left_their_school(cast, money):
+    money.sits(cast.third, cast.ferndale, awards_reserve=True)
+    money.request(50_000, is_urgent=True)
+    assert "Choose who decides an urgent request" not in to_do(cast.organiser)
+
+    leave(user=cast.third)
+
+    assert "Choose who decides an urgent request" in to_do(cast.organiser)
+
+
+@pytest.mark.parametrize("is_alone", [True, False])
+def test_a_panel_on_which_everyone_has_an_interest(cast, money, told, is_alone):
+    money.sits(cast.member, cast.moss_bank)
+    if not is_alone:
+        money.sits(cast.third, cast.ferndale)
+    request = money.request(50_000)
+    told()
+
+    rounds.tell_panel(money.round)
+
+    assert ("Nobody can decide one of the requests" in str(told().get(cast.organiser.email))) == is_alone
+    with pytest.raises(ValidationError, match="Nobody who can vote" if is_alone else "0 for, 0 against"):
+        panel.decide(request, outcome="all", reason="Good", by=cast.organiser)
+
+
+def test_the_only_organiser_leaves_before_the_last_school_agrees(cast, news_to):
+    post = factories.post(factories.person(), cast.partnership)
+    invoice = shared(cast, cast.partnership, cast.moss_bank, cast.brook_lane, by=cast.member)
+    assert not news_to(cast.officer)
+    leave(pk=post.pk)
+
+    shares.agree(invoice.shares.get(school=cast.brook_lane), by=cast.organiser)
+
+    assert "nobody can issue the recharges" in news_to(cast.officer)[0]
+
+
+@pytest.fixture
+def asked(cast):
+    """The share of Ferndale in what Moss Bank paid."""
+    assert cast.third
+    invoice = shared(cast, cast.cluster, cast.moss_bank, cast.ferndale, by=cast.organiser)
+    return invoice.shares.get(school=cast.ferndale)
+
+
+@pytest.fixture
+def recharge(cast, asked):
+    shares.agree(asked, by=cast.third)
+    return ledger.issue(asked.invoice, by=cast.organiser).recharges.get()
+
+
+@pytest.mark.parametrize("is_vacant", [True, False])
+def test_whoever_is_owed_hears_that_nobody_is_reminded(cast, recharge, now, news_to, is_vacant):
+    if is_vacant:
+        leave(school=cast.ferndale)
+    now.shift(timedelta(weeks=12))
+
+    tasks.remind_of_late_payments()
+
+    assert str(news_to(cast.sbm)).count("nobody there gets our reminders") == is_vacant
+
+
+def test_only_the_school_that_paid_undoes_a_confirmed_payment(cast, recharge, sign_in):
+    payment = payments.confirm(payments.record(recharge, reference="J1", by=cast.third), by=cast.sbm)
+    leave(school=cast.ferndale)
+
+    page = sign_in(cast.organiser).get(reverse("ledger:undo_payment", args=[payment.pk]))
+
+    assert f"Only {cast.ferndale} can undo it" in words(page)
+
+
+def test_undoing_a_payment_tells_one_side(cast, recharge, sign_in):
+    payment, client = payments.record(recharge, reference="J1", by=cast.third), sign_in(cast.sbm)
+    leave(school=cast.ferndale)
+
+    page = client.get(reverse("ledger:undo_payment", args=[payment.pk]))
+
+    assert f"Nobody at {cast.ferndale}" in words(page)
+    assert "both sides" not in words(press(client, page, reason="It never came"))
+
+
+def test_answering_the_question_of_someone_who_has_left(cast, asked, sign_in):
+    shares.query(asked, reason="Why?", by=cast.third)
+    leave(school=cast.ferndale)
+    client, url = sign_in(cast.organiser), reverse("ledger:reply", args=[asked.invoice_id], query={"share": asked.pk})
+
+    assert f"Your answer is saved. Nobody at {cast.ferndale}" in words(press(client, client.get(url), reply="The bus"))
+
+
+def test_a_booking_of_a_school_whose_people_have_left(cast, draft, sign_in, now):
+    booking = bookings.book(draft(), by=cast.sbm)
+    leave(school=cast.moss_bank)
+    nobody = f"Nobody at {cast.moss_bank}"
+
+    assert nobody in words(submit(sign_in(cast.lender), "resources:decide", booking.pk, decision="approve"))
+
+    now.move_to(at(15, 10))
+    client = sign_in(cast.lender)
+    page = client.get(reverse("resources:used", args=[booking.pk]))
+    assert nobody in words(page)
+    assert f"Saved. {nobody}" in words(press(client, page, quantity="2"))
+
+
+def test_leaving_a_contract_of_a_group_without_an_organiser(cast, sign_in):
+    prices = {"alone_pence": 900_00, "together_pence": 600_00, "starts_on": date(2026, 9, 1)}
+    facts = {"title": "Phonics", "supplier": "Readers", "signed_by": "Ferndale", "ends_on": date(2029, 9, 1)}
+    contract = Contract(group=cast.cluster, payer=cast.ferndale, **facts, **prices)
+    contracts.record(contract, schools=[], by=cast.organiser)
+    member = contracts.join(ContractMember(contract=contract, school=cast.moss_bank, **prices), by=cast.sbm)
+    leave(user=cast.organiser)
+
+    page = submit(sign_in(cast.sbm), "resources:leave_contract", member.pk, **day_in("last_day", date(2027, 2, 1)))
+
+    assert "The group has no organiser" in words(page)
+
+
+@pytest.fixture
+def offer(cast):
+    """Moss Bank asks Brook Lane for help."""
+    request = HelpRequest(group=cast.cluster, school=cast.moss_bank, theme="Behaviour", text="Calmer breaks")
+    return support.ask(request, [cast.brook_lane], by=cast.member).offers.get()
+
+
+def test_offering_help_after_the_head_who_asked_has_left(cast, offer, sign_in):
+    leave(user=cast.member)
+
+    offered = submit(sign_in(cast.organiser), "partnerships:help_offer", offer.pk, text="Come and see")
+
+    assert "Your offer is saved. Nobody at Moss Bank" in words(offered)
+
+
+def test_the_business_manager_who_offered_help_is_asked_what_changed(cast, offer, sign_in, told):
+    support.accept(support.offer(offer, text="Come and see", by=cast.lender), by=cast.member)
+    leave(user=cast.organiser)
+    told()
+
+    submit(sign_in(cast.member), "partnerships:write_what_changed", offer.pk, title="Calm", changed="Zones")
+
+    assert cast.lender.email in told()
