@@ -139,3 +139,12 @@ def test_members_still_hear_of_a_document_that_governors_may_no_longer_read(cast
     actions.change(document, seen=document.version, by=cast.organiser)
 
     assert [len(news_to(reader)) for reader in (cast.member, cast.governor)] == [1, 0]
+
+
+def test_a_title_in_another_group_does_not_keep_a_document_from_being_put_back(cast, constitution):
+    actions.withdraw(constitution, by=cast.organiser)
+    actions.add(Document(group=cast.foreign_cluster, title="Constitution"), checked(), by=cast.outsider)
+
+    actions.put_back(constitution, by=cast.organiser)
+
+    assert Document.objects.public().get() == constitution

@@ -87,3 +87,13 @@ def test_governors_do_not_read_of_a_document_that_is_no_longer_for_them(cast, si
     submit(sign_in(cast.organiser), "documents:change", doc.pk, reach="members")
     assert sign_in(cast.governor).get(doc.get_absolute_url()).status_code == 404
     assert not News.objects.filter(reader=cast.governor)
+
+
+def test_governors_neither_find_nor_open_a_document_that_was_withdrawn(cast, sign_in):
+    plan = share(cast)
+
+    actions.withdraw(plan, by=cast.organiser)
+
+    client = sign_in(cast.governor)
+    assert client.get(plan.get_absolute_url()).status_code == 404
+    assert "Plan for transition" not in text(client.get(PAGE))

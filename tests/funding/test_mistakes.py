@@ -144,3 +144,19 @@ def test_a_review_on_the_wrong_award_is_removed_and_the_real_one_is_asked_for(ca
 
     assert "They speak more" not in words(removed)
     assert list(FundingRequest.objects.to_review()) == [asks]
+
+
+def test_an_officer_gives_no_money_to_a_cluster_of_another_council(cast, money, sign_in):
+    typed = {"groups": cast.foreign_cluster.pk, "per_school": "500"}
+
+    refused = fill_in(sign_in(cast.officer), "give", cast.ashworth, **typed)
+
+    assert "One thing to put right" in words(refused)
+    assert "Far cluster" not in words(refused)
+
+
+def test_no_school_outside_the_group_holds_its_money(cast, money, chair):
+    refused = fill_in(chair, "change_budget", money.budget, holder=cast.far_away.pk)
+
+    assert "One thing to put right" in words(refused)
+    assert Budget.objects.get().holder is None

@@ -8,8 +8,9 @@ from clusters.actions import close
 from funding import actions
 from funding.models import Budget, FundingRequest, PanelMember, Round
 from funding.panel import actions as panel
+from ledger.actions import draft
 from ledger.funds.actions import enter
-from ledger.models import Fund
+from ledger.models import Fund, SharedInvoice
 from outbox.models import Email
 from tests.cast import assemble
 from tests.funding.conftest import give_money
@@ -90,3 +91,14 @@ def test_a_request_at_the_same_moment_keeps_it():
 
     assert isinstance(removed, ValidationError)
     assert FundingRequest.objects.get().budget == money.budget
+
+
+@pytest.mark.parametrize("way", ["from_fund", "into_fund"])
+def test_it_stays_while_a_shared_invoice_that_is_not_issued_names_its_fund(cast, money, way):
+    subsidy, payers = (100_00, {cast.brook_lane: (300_00, 0)}) if way == "from_fund" else (0, {})
+    said = {"title": "Therapist", "net_pence": 300_00, "vat_pence": 0, "split": "equal", way: money.budget.fund}
+    invoice = SharedInvoice(group=cast.cluster, subsidy_net_pence=subsidy, **said)
+    draft(invoice, parts={cast.moss_bank: 1}, payers=payers, by=cast.organiser)
+
+    with pytest.raises(ValidationError, match="used for something else"):
+        actions.remove(money.budget, by=cast.organiser)

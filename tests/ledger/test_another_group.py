@@ -48,7 +48,7 @@ def test_what_the_invoice_says_is_kept_and_the_schools_are_the_other_groups(seve
 def test_nothing_is_a_mistake_yet_and_a_file_is_asked_for_again(seven, other, sign_in):
     moved = choose(sign_in(seven.organiser), seven, other, net="lots", file=SimpleUploadedFile("bus.pdf", PDF))
 
-    assert "There is a problem" not in words(moved)
+    assert "to put right" not in words(moved)
     assert "bus.pdf" in words(moved)
 
 

@@ -67,7 +67,7 @@ def test_in_a_large_group_all_ticks_are_taken_away_at_once(seven, sign_in, typed
     shown = client.post(page("draft", seven.cluster), typed | {"step": "none"})
 
     assert not any(row.takes_part.value() for row in shown.context["form"].rows)
-    assert "There is a problem" not in words(shown)
+    assert "to put right" not in words(shown)
 
 
 @pytest.mark.parametrize(("urn", "said"), [(101, "No other school has to agree"), (104, "Nobody was told")])

@@ -35,6 +35,7 @@ def test_it_has_none_unless_all_of_them_are_known_to_go_to_it(merged, doubt):
     link = Succession.objects.filter(predecessor__pupils=90)
     if doubt == "another follows too":
         follows(factories.school(), link.get().predecessor)
+        link.update(confirmed_at=timezone.now())
     elif doubt == "a split":
         link.update(link_type="Successor - Split School")
     elif doubt == "undecided":

@@ -152,6 +152,8 @@ def test_a_refusal_after_a_first_payment_is_not_called_an_award(money, cast, ema
     assert "Nothing more is awarded" in email.text
     assert "£500.00 for Moss Bank Primary School, paid or being paid" in email.text
     assert "This replaces the earlier decision" in email.text
+    request.refresh_from_db()
+    assert request.awarded_pence == 50_000
 
 
 def test_the_school_to_which_an_award_was_moved_is_told_that_it_has_gone(money, cast, emails_to):

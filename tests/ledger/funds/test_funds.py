@@ -263,3 +263,13 @@ def test_a_journal_of_nothing_is_in_no_file(seven, layout):
     _, rows = file_of(first, recharges, layout=layout)
 
     assert len(rows) == sum(bool(each.payable_pence) for each in recharges)
+
+
+def test_only_the_groups_own_funds_are_offered(seven, sign_in):
+    seven.fund()
+    Fund.objects.create(group=factories.cluster(area=seven.cluster.authority), name="Hardship fund")
+
+    shown = words(sign_in(seven.organiser).get(page("draft", seven.cluster)))
+
+    assert "Training fund" in shown
+    assert "Hardship fund" not in shown

@@ -253,3 +253,15 @@ def test_the_school_that_paid_the_supplier_is_not_told_that_its_share_is_nothing
 
     assert "doesn’t need to agree its share" in opened
     assert "share is £0.00" not in opened
+
+
+def test_a_question_about_another_invoice_is_neither_shown_nor_answered(seven, sign_in):
+    invoice, share = seven.asked(), share_of(seven.asked(title="Choir bus"), seven.schools[1])
+    query(share, reason="Why two?", by=seven.heads[1])
+    client = sign_in(seven.organiser)
+
+    opened = client.get(page("reply", invoice), {"share": share.pk})
+    press(client, opened, reply="Two were booked")
+
+    assert "Why two?" not in words(opened)
+    assert not Agreement.objects.get(share=share).reply

@@ -263,3 +263,11 @@ def test_a_fee_that_is_changed_by_hand_is_no_longer_for_those_pupils(cast, colle
     ledger.redraft(invoice, parts={cast.moss_bank: 245_00, cast.brook_lane: 200_00}, payers={}, by=cast.lead)
 
     assert dict(invoice.shares.values_list("net_pence", "pupils")) == {245_00: None, 200_00: 100}
+
+
+@pytest.mark.parametrize("pupils", [99, 101])
+def test_no_other_total_is_collected_than_the_one_that_was_checked(cast, collect, pupils):
+    School.objects.filter(pk=cast.brook_lane.pk).update(pupils=pupils)
+
+    with pytest.raises(ValidationError, match="Check the amounts again"):
+        collect()

@@ -10,6 +10,7 @@ from ledger.models import Fund
 from partnerships import home
 from partnerships.actions import add_schools
 from tests import factories
+from tests.closing import converts
 from tests.pages import press, queries, words
 from tests.present import in_days, now
 
@@ -88,3 +89,11 @@ def test_a_fee_does_not_go_into_the_fund_of_a_budget_that_was_removed(cast, coll
     closed = Fund.objects.create(group=cast.partnership, name="SEND money", closed_at=timezone.now())
 
     assert collect().invoice.into_fund != closed
+
+
+def test_a_school_that_becomes_an_academy_is_not_named_as_leaving(cast, collect, issue, lead, page):
+    issue(collect(year=2027).invoice)
+
+    converts(cast.moss_bank, by=cast.officer)
+
+    assert "will have left" not in words(lead.get(page("fee")))

@@ -408,3 +408,9 @@ def test_the_managers_hear_when_a_leaver_comes_to_owe_less(cast, contract, membe
     School.objects.filter(pk=cast.moss_bank.pk).update(status="closed", closes_on="2026-11-20")
     actions.end_with_school(member)
     assert "If it was invoiced for leaving early, cancel that invoice" in news_to(cast.organiser)[-1]
+
+
+def test_no_school_outside_the_group_pays_the_supplier(cast, draft):
+    record = {"schools": [], "by": cast.organiser}
+
+    assert "isn’t in North cluster" in refusal_of(actions.record, draft(payer=cast.far_away), **record)

@@ -346,3 +346,10 @@ def test_whoever_brings_the_first_day_forward_reads_that_schools_keep_theirs(cas
     asked = press(client, client.get(page("change_contract", contract)), starts_on_month=8)
 
     assert "Schools that have joined keep their own first days" in words(asked)
+
+
+def test_the_payer_cannot_be_changed_to_a_school_outside_the_group(cast, contract, sign_in):
+    refused = submit(sign_in(cast.organiser), "resources:change_contract", contract.pk, payer=cast.far_away.pk)
+
+    assert "One thing to put right" in words(refused)
+    assert Contract.objects.get().payer is None

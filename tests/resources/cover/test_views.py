@@ -86,7 +86,7 @@ def test_what_was_entered_is_kept_for_another_of_ones_schools(cast, sign_in, thi
     assert "Nobody in South cluster is recorded as holding First aid" in words(moved)
     assert "Ask for cover at Willow" in words(moved)
     assert str(moved.context["day"]) == "2027-01-19"
-    assert "There is a problem" not in words(moved)
+    assert "to put right" not in words(moved)
     assert "has changed" not in words(moved)
     assert not CoverRequest.objects.exists()
     confirm(client, press(client, moved, work="caretaker"))

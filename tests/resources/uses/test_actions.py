@@ -211,3 +211,29 @@ def test_the_lender_reads_of_the_months_recharges_in_its_summary(cast, used, now
     assert "pays you £24.00" in news_to(cast.lender)[-1]
     cancel(SharedInvoice.objects.get(), reason="It was a favour", by=cast.organiser)
     assert "pays you" not in str(news_to(cast.lender))
+
+
+def test_a_recharge_for_two_kinds_of_cover_has_no_cfr_code(cast, need, now):
+    asked = [cover.ask(need(work=work, qualification=""), by=cast.sbm) for work in ("caretaker", "teacher")]
+    for request in asked:
+        cover.accept(request, school=cast.brook_lane, name=f"Relief {request.work}", by=cast.lender)
+    now.move_to(at(14, 12))
+    for request in asked:
+        agree(request, 3, cast.lender, cast.sbm)
+    now.move_to(FEBRUARY)
+
+    (invoice,) = actions.charge(cast.moss_bank)
+
+    assert invoice.cfr_code == ""
+
+
+def test_what_ended_at_midnight_belongs_to_the_year_that_ended_then(cast, used, now):
+    agree(used, 2, cast.lender, cast.sbm)
+    midnight = datetime(2027, 3, 31, 23, tzinfo=UTC)
+    times = dict.fromkeys(["ends_at", "free_again_at", "agreed_at"], midnight)
+    Booking.objects.update(starts_at=midnight.replace(hour=21), **times)
+    now.move_to("2027-05-01T10:00Z")
+
+    (invoice,) = actions.charge(cast.moss_bank)
+
+    assert invoice.delivered_on == date(2027, 3, 31)
