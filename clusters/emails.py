@@ -101,9 +101,11 @@ def _tell_heads(line, invitation, *, about=None, by):
 
 
 def _who_invited(invitation):
-    """Whoever sent `invitation` or, once they have left, the group's organisers."""
+    """Whoever sent `invitation` or, once they have left, the group's organisers or else the officers."""
     person, group = invitation.invited_by, invitation.group
-    return [person] if person.has_perm(Permission.GROUP_INVITE_SCHOOLS, group) else members.organisers(group)
+    if person.has_perm(Permission.GROUP_INVITE_SCHOOLS, group):
+        return [person]
+    return members.organisers(group) or members.officers_of(group.authority)
 
 
 def school_closed(membership, *, by):

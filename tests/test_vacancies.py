@@ -5,26 +5,32 @@ from datetime import date, timedelta
 import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
+from django.utils import timezone
 
+from clusters import actions as groups
+from clusters.models import GroupRequest, SchoolInvitation
+from clusters.requests import actions as requests
 from funding.panel import actions as panel
 from funding.rounds import actions as rounds
 from ledger import actions as ledger
 from ledger import tasks
 from ledger.payments import actions as payments
 from ledger.shares import actions as shares
+from outbox.models import News
 from partnerships.models import HelpRequest
 from partnerships.support import actions as support
 from resources.bookings import actions as bookings
 from resources.contracts import actions as contracts
+from resources.cover import actions as cover
 from resources.models import Contract, ContractMember
 from tests import factories
 from tests.pages import day_in, press, submit, words
 from tests.present import now
-from tests.resources.conftest import draft, minibus, share
+from tests.resources.conftest import draft, minibus, need, share
 from tests.resources.helpers import at
 from tests.test_who_can_act import leave, money, shared, to_do
 
-__all__ = ["draft", "minibus", "money", "now", "share"]
+__all__ = ["draft", "minibus", "money", "need", "now", "share"]
 
 
 def test_an_urgent_request_whose_decider_has_left_their_school(cast, money):
@@ -165,3 +171,54 @@ def test_the_business_manager_who_offered_help_is_asked_what_changed(cast, offer
     submit(sign_in(cast.member), "partnerships:write_what_changed", offer.pk, title="Calm", changed="Zones")
 
     assert cast.lender.email in told()
+
+
+def test_cover_for_a_school_whose_leaders_have_left(cast, need, sign_in):
+    asked, client = cover.ask(need(qualification=""), by=cast.sbm), sign_in(cast.lender)
+    leave(school=cast.moss_bank)
+    nobody = f"Nobody at {cast.moss_bank}"
+
+    assert nobody in words(client.get(reverse("resources:offer_cover", args=[asked.pk])))
+    cover.accept(asked, school=cast.brook_lane, name="Sam Lee", by=cast.lender)
+    assert nobody in words(submit(client, "resources:withdraw_cover", asked.pk, reason="Ill"))
+
+
+def test_a_correction_reaches_the_chair_once_whoever_wrote_the_minutes_has_left(cast, sign_in):
+    meeting, chair = factories.decision(cast.cluster, cast.organiser).meeting, cast.of_cluster.chair
+    leave(user=cast.organiser)
+
+    submit(sign_in(cast.member), "meetings:correct_minutes", meeting.pk, text="The sum is wrong")
+
+    assert News.objects.get(reader=chair).must_act
+
+
+@pytest.mark.parametrize("has_chair", [True, False])
+def test_a_leaver_passes_on_an_action_in_a_group_without_an_organiser(cast, sign_in, has_chair):
+    meeting = factories.decision(cast.cluster, cast.organiser).meeting
+    followup = meeting.followups.create(text="Ring", owner=cast.member, due_on="2026-12-20", recorded_by=cast.organiser)
+    successor = cast.of_cluster.chair if has_chair else cast.officer
+    leave(user__in=[cast.organiser, cast.member])
+
+    submit(sign_in(cast.member), "meetings:followup", followup.pk, owner=successor.pk)
+
+    assert meeting.followups.get().owner == successor
+
+
+def test_the_officers_hear_a_schools_answer_where_no_organiser_is_left(cast, news_to):
+    school = factories.school("Willow Primary School")
+    head = factories.post(factories.person(), school).user
+    groups.put_in(cast.cluster, [school], starts_on=timezone.localdate(), by=cast.organiser)
+    leave(user=cast.organiser)
+
+    groups.decline(SchoolInvitation.objects.get(), by=head)
+
+    assert "Willow Primary School won’t join" in news_to(cast.officer)[-1]
+
+
+def test_writing_about_a_request_after_the_last_officer_has_left(cast, sign_in):
+    said = {"name": "Ruth Tate", "email": cast.member.email, "role": "Head teacher", "why": "To meet"}
+    asked = requests.ask(GroupRequest(cluster=factories.cluster("South", cast.moss_bank), **said), by=cast.member)
+    leave(user=cast.officer)
+    client = sign_in(cast.member)
+
+    assert "There’s nobody at" in words(press(client, client.get(asked.get_absolute_url()), text="Any news?"))

@@ -30,6 +30,7 @@ from training.forms import (
 )
 from training.models import Course, Feedback, Swap
 from training.places.actions import HAS_BEGUN, counted, gives_time_to_cancel, takes_people
+from training.places.emails import schools_not_told
 from training.places.forms import NamesForm
 from training.places.models import Place
 from training.places.schools import own_schools, schools_of, schools_that_send
@@ -257,7 +258,7 @@ def confirm(request, course):
         warnings = [f"{short}{price or ''}{free or ''}"]
     sessions = course.sessions.not_cancelled()
     if is_ahead := any(not session.is_over for session in sessions):
-        warnings += too_little_room(course, sessions)
+        warnings += too_little_room(course, sessions) + _not_told(course)
     return form_page(
         request,
         None,
@@ -291,7 +292,7 @@ def cancel(request, course):
         CancelForm(request.POST or None),
         lambda form: actions.cancel(course, **form.cleaned_data, seen=course.version, by=request.user),
         title=f"Cancel {course}?",
-        warnings=warnings,
+        warnings=warnings + _not_told(course),
         shows=(checksum(course.version, *warnings), f"{changed} Check that you still want to cancel it."),
         happens=[
             "A cancelled course can’t be reinstated",
@@ -303,3 +304,9 @@ def cancel(request, course):
         done="The course is cancelled.",
         back=course,
     )
+
+
+def _not_told(course):
+    """A warning, in a list, about the schools that won't hear what is decided."""
+    names = [str(school) for school in schools_not_told(course)]
+    return [f"{members.NOBODY_THERE.format(listed(names))}."] if names else []

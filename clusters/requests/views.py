@@ -73,6 +73,9 @@ def request_(request, asked):
 
     decides = request.user.has_perm(Permission.REQUEST_DECIDE, asked)
     other = asked.name if decides else "the governance officers"
+    done, council = f"Your message goes to {other} by email.", asked.cluster.authority
+    if not (decides or members.officers_of(council).exists()):
+        done = f"Your message is saved. There’s nobody at {council} to read it at the moment."
     return form_page(
         request,
         MessageForm(request.POST or None),
@@ -82,7 +85,7 @@ def request_(request, asked):
         button=f"Write to {other}",
         kind="secondary" if decides else "primary",
         refusal=asked.outcome,
-        done=f"Your message goes to {other} by email.",
+        done=done,
         back=asked.cluster,
         asked=asked,
         messages_so_far=asked.messages.select_related("author", "request"),

@@ -11,7 +11,7 @@ from common import dates
 from common.pages import form_page, press
 from meetings.followups import actions
 from meetings.followups.forms import DropForm, OwnerForm
-from meetings.invited import takes_part
+from meetings.invited import takes_part, who_runs
 from meetings.models import Followup
 
 answers = requires(
@@ -47,9 +47,9 @@ def followup(request, followup):
         actions.finish(followup, by=request.user)
 
     group = followup.meeting.group
-    # Who has left passes it on to an organiser, and doesn't learn who is in the group today.
+    # Who has left passes it on to someone who runs the group, and doesn't learn who else is in it today.
     is_there = takes_part(request.user, followup.meeting)
-    people = members.who_is_told(group) if is_there else members.organisers(group)
+    people = members.who_is_told(group) if is_there else members.organisers(group) or who_runs(followup.meeting)
     button = "Pass it on" if followup.accepted_at else "Accept or pass it on"
     whom = "you" if followup.owner == request.user else followup.owner
     asked = "By" if followup.accepted_at else f"{followup.passed_on_by or group} asks {whom} to do this by"

@@ -76,8 +76,9 @@ def sent(minutes, *, except_to=(), by):
 def suggested(correction, *, by):
     """Tell whoever wrote the minutes what is wrong in them or, once they have left, those who run the meeting."""
     minutes, meeting = correction.minutes, correction.minutes.meeting
-    to = [minutes.taken_by] if minutes.taken_by.has_perm(Permission.MEETING_RECORD, meeting) else who_runs(meeting)
-    outbox.tell(f"{by} suggested a correction: {correction}", to=to, about=minutes, by=by)
+    has_left = not minutes.taken_by.has_perm(Permission.MEETING_RECORD, meeting)
+    to = who_runs(meeting) if has_left else [minutes.taken_by]
+    outbox.tell(f"{by} suggested a correction: {correction}", to=to, about=minutes, must_act=has_left, by=by)
 
 
 def answered(correction, *, by):

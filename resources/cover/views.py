@@ -201,6 +201,7 @@ def _offer(request, cover, person, *, then):
         lambda form: actions.accept(cover, **form.answer, by=person) and redirect(then),
         title=f"Cover at {cover.school}",
         rows=rows,
+        warnings=[f"{nobody}."] if (nobody := members.why_not_told(cover.school)) else [],
         happens=[
             "The first school that accepts sends someone, and continues to pay them",
             f"{cover.school} says afterwards how many hours it was{pays}",
@@ -255,6 +256,7 @@ def withdraw_cover(request, cover):
     elif not asked_again:
         others = "There’s no other school that we can ask"
     told = [*emails.who_is_told(cover), *members.budget_holders(asked_again)]
+    done = f"We’re telling {cover.school}{' and asking the other schools again' if asked_again else ''}"
     return form_page(
         request,
         ReasonForm(request.POST or None, question="Why can’t anyone come?"),
@@ -266,7 +268,7 @@ def withdraw_cover(request, cover):
         button=f"Tell {cover.school}",
         stops=True,
         refusal="" if cover.can_be_withdrawn else "Only cover that was accepted and hasn’t begun can be withdrawn.",
-        done=f"We’re telling {cover.school}{' and asking the other schools again' if asked_again else ''}.",
+        done=f"{members.why_not_told(cover.school) or done}.",
         back=cover,
     )
 

@@ -1,6 +1,7 @@
 """Who is told what about places: the head teacher and business manager of the school, and the people who come."""
 
 from django.db.models import Sum
+from django.utils import timezone
 
 from clusters import members
 from clusters.permissions.roles import roles_of
@@ -56,6 +57,21 @@ def moved_up(course, places):
             course=course,
             has_invoice=bool(invoice_of(course)),
         )
+    told = {has["school"] for theirs in news.values() for has in theirs}
+    for school in dict.fromkeys(place.school for place in places if place.school not in told):
+        line = f"{school} has moved up from the waiting list, and we can’t tell anyone there. Please contact the school"
+        outbox.tell(line, to=course.organisers(), about=course, must_act=True, day=timezone.localdate())
+
+
+def schools_not_told(course):
+    """Those that have a place on `course` or wait for one, and where nobody would hear of it."""
+    places = list(course.places.not_cancelled().of_schools().by_school())
+    leaders = members.budget_holders_by_school(list(dict.fromkeys(place.school for place in places)))
+    return [
+        school
+        for school, people in leaders
+        if not (people or who_books([school]) or who_asked([each for each in places if each.school == school]))
+    ]
 
 
 def who_asked(places):

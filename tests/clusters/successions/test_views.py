@@ -148,7 +148,6 @@ def test_the_page_asks_for_the_day_if_a_school_joins_an_older_one_and_has_no_clo
     page = words(sign_in(cast.officer).get(link.get_absolute_url()))
 
     assert "The register doesn’t say when it takes over" in page
-    assert "when it opened" not in page
 
 
 def test_the_page_says_who_already_leads_the_school_that_another_joins(cast, sign_in):

@@ -42,7 +42,7 @@ def test_leaving_a_school_hands_on_roles_and_actions_and_ends_access_at_once(cas
     opened = text(client.get(page))
     assert "Who takes over as chair of North cluster?" in opened
     assert "the governance officer confirms it" in opened
-    assert "Choose who does “Find a room” instead" not in opened
+    assert "Who does “Find a room” instead?" in opened
 
     refused = text(send(client, page, **today_in("last_on")))
     assert "Choose a person: who does “Find a room” instead?" in refused

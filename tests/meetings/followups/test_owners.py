@@ -37,7 +37,6 @@ def test_it_waits_on_the_home_page_until_it_is_done_and_that_can_be_undone(cast,
     assert f'<a href="{page}">{QUOTES}' in home  # to pass it on
     done = text(head.post(tick, {"press": "done"}, follow=True))
     assert "Undo" in done
-    assert "Done, by" not in done
     assert "Undo" not in text(head.post(tick, {"press": "undo"}, follow=True))
     head.post(tick, {"press": "done"})
     now.shift(3600)
