@@ -253,6 +253,6 @@ def test_an_offered_place_leads_back_to_the_school_that_offers_it(cast, head, si
     course = opened(on())
     (place,) = places.reserve(course, cast.moss_bank, by=head)
 
-    offered = submit(sign_in(head), "training:give_place", place.pk, chosen=cast.brook_lane.pk)
+    offered = submit(sign_in(head), "training:give_place", place.pk, chosen=f"{cast.brook_lane.pk}-")
 
     assert offered.redirect_chain == [(course.url_for(cast.moss_bank), 302)]

@@ -104,3 +104,12 @@ def test_an_email_whose_links_were_for_an_earlier_address_is_not_offered_again(c
     page = client.get(reverse("outbox:sent")).text
     assert "They have a new address now. This email can’t be sent to it" in page
     assert "Send again" not in page
+
+
+def test_nobody_finds_the_emails_of_others_in_their_lists(email, sign_in):
+    Email.objects.update(state=Email.State.FAILED)
+    stranger = sign_in(factories.person())
+
+    assert "Spring meeting" in sign_in(email.sender).get(reverse("outbox:sent")).text
+    for name in ("outbox:list", "outbox:sent"):
+        assert "Spring meeting" not in stranger.get(reverse(name)).text

@@ -234,3 +234,11 @@ QUERIES = {
     "priorities": 4,
     "new_priority": 6,
 }
+
+
+def test_a_working_party_starts_with_no_school_from_outside_the_partnership(cast, lead, page):
+    typed = {"name": "Reading network", "schools": [cast.ferndale.pk], "seats": ["teacher"], "profile": "informal"}
+
+    send(lead, page("new_working_party"), **typed)
+
+    assert not Group.objects.filter(name="Reading network").exists()

@@ -5,6 +5,7 @@ import re
 import pytest
 
 from clusters.models import Post
+from resources.bookings.actions import book
 from tests.pages import send, text
 from tests.resources.helpers import page
 
@@ -45,3 +46,9 @@ def test_its_address_opens_no_other_calendar(feed, client):
     address = feed(client).request["PATH_INFO"]
 
     assert client.get(address.replace("/resources", "")).status_code == 404
+
+
+def test_it_holds_no_bookings_of_other_resources(cast, share, draft, feed, client):
+    book(draft(resource=share(name="Board room", kind="room", groups=[cast.governors])), by=cast.sbm)
+
+    assert "Board room" not in feed(client).text

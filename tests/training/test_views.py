@@ -522,3 +522,13 @@ def test_the_last_day_to_cancel_for_free_is_not_in_a_mistyped_year(cast, course,
     sent = submit(sign_in(cast.organiser), "training:change", course.pk, **day_in("free_until", day))
 
     assert (fresh(course).free_until == day, "Check the year" in words(sent)) == (year == 2027, year != 2027)
+
+
+def test_a_course_is_offered_no_priority_or_decision_of_another_group(cast, course, sign_in):
+    cast.foreign_cluster.priorities.create(title="Phonics", year=2026, position=1)
+    factories.decision(cast.foreign_cluster, cast.outsider, "We share a bus.")
+
+    shown = text(sign_in(cast.organiser).get(page("change", course)))
+
+    assert "Phonics" not in shown
+    assert "We share a bus." not in shown

@@ -142,7 +142,7 @@ def test_a_request_for_more_money_is_announced_again(cast, sign_in, news_to):
 
     choose_summary(cast.third.pk, is_wanted=False)
     assert news_to(cast.third)[-1].endswith("Please vote again")
-    assert "£8,000.00. If your school doesn’t take part" in news_to(cast.organiser)[-1]
+    assert "£8,000.00. If Brook Lane doesn’t take part" in news_to(cast.organiser)[-1]
     assert HistoryLine.objects.latest("pk").text.startswith("changed a request")
 
 

@@ -238,3 +238,13 @@ def test_an_audit_is_not_closed_for_good_by_a_page_that_said_it_would_not_be(cas
     stopped = press(client, opened)
 
     assert ("You can’t undo this" in words(stopped), NeedsAudit.objects.get().is_open) == (True, True)
+
+
+def test_the_themes_of_another_groups_audit_are_not_offered(cast, audit, sign_in, page):
+    foreign = cast.foreign_cluster.audits.create(year=2026, closes_on="2026-12-14", opened_by=cast.outsider)
+    foreign.themes.create(text="Bullying", position=1)
+
+    shown = text(sign_in(cast.member).get(page("answer_audit", audit)))
+
+    assert "First choice" in shown
+    assert "Bullying" not in shown

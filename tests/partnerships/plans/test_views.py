@@ -51,3 +51,11 @@ def test_a_plan_can_be_saved_when_what_was_ticked_is_no_longer_offered():
     entered = [f"Priority {number}" for number in range(13)]
 
     assert PlanForm({"own": "\n".join(entered)}, themes=[], entered=entered).is_valid()
+
+
+def test_nobody_opens_the_plan_of_another_school_of_the_group(cast, sign_in):
+    client, page = sign_in(cast.member), reverse("partnerships:enter_plan", args=[cast.cluster.slug])
+
+    answers = [client.get(page, {"school": school.pk}) for school in (cast.moss_bank, cast.brook_lane)]
+
+    assert [answer.status_code for answer in answers] == [200, 403]

@@ -95,3 +95,13 @@ def test_needs_come_only_from_an_audit_whose_result_is_shared(cast, partnership,
         audit.answers.create(school=school, given_by=cast.lead).rankings.create(theme=theme, place=1)
 
     assert ("Phonics" in text(lead.get(page("new_priority")))) is ((closes_on, answers) == ("2026-11-01", 3))
+
+
+def test_what_others_measure_or_plan_is_not_offered(cast, lead, page):
+    cast.foreign_cluster.measures.create(title="Exclusions")
+    cast.far_away.plan_items.create(year=YEAR, text="Bullying")
+
+    shown = text(lead.get(page("new_priority")))
+
+    assert "Exclusions" not in shown
+    assert "Bullying" not in shown

@@ -113,3 +113,9 @@ def test_a_school_cannot_say_that_it_tried_its_own_story_too(cast, sign_in, page
 
     assert not story.tried_by.exists()
     assert f"This story is about {cast.moss_bank}" in words(shown)
+
+
+def test_nobody_says_for_another_school_that_it_tried_it_too(cast, sign_in, page, story):
+    sign_in(cast.member).post(page("try_story", story), {"school": cast.brook_lane.pk, "tried": "1"})
+
+    assert not story.tried_by.exists()

@@ -173,3 +173,11 @@ def test_whoever_shared_a_story_hears_that_someone_else_withdrew_it(cast, story,
     actions.withdraw(story, by=cast.lead)
 
     assert "withdrew your story" in news_to(cast.member)[0]
+
+
+def test_nobody_shares_a_story_in_the_name_of_another_school(cast, member, page):
+    typed = {"kind": "problem", "reach": "public", "title": "Our roof leaks", "text": "It has for years."}
+
+    send(member, page("share_story"), **typed, school=cast.brook_lane.pk)
+
+    assert not Story.objects.exists()

@@ -586,3 +586,34 @@ def test_a_change_to_an_offer_that_was_accepted_meanwhile_is_said_not_to_be_save
     sent = press(client, opened, text="Only one morning", **pressed)
 
     assert f"wasn’t saved. {cast.moss_bank} has already accepted your offer" in words(sent)
+
+
+def test_nobody_asks_for_help_in_the_name_of_another_school(cast, sign_in):
+    theirs = f"{at('ask_for_help', cast.cluster)}?school={cast.brook_lane.pk}"
+
+    assert sign_in(cast.member).get(theirs).status_code == 403
+
+
+def test_help_that_is_under_way_is_listed_only_for_the_two_schools(cast, offer, writing, ferndale, sign_in):
+    shown = [text(sign_in(user).get(at("support", cast.cluster))) for user in (cast.member, ferndale)]
+
+    assert [offer.get_absolute_url() in each for each in shown] == [True, False]
+
+
+def test_a_visit_between_two_other_schools_cannot_be_removed(cast, offer, writing, ferndale, sign_in):
+    send(sign_in(cast.member), at("record_visit", offer), **today_in("on"), days="1")
+    asked = HelpRequest(group=cast.cluster, school=cast.ferndale, theme="Maths", text="Times tables.")
+    actions.ask(asked, [cast.brook_lane], by=ferndale)
+
+    send(sign_in(ferndale), f"{at('remove_visit', asked.offers.get())}?visit={offer.visits.get().pk}")
+
+    assert offer.visits.exists()
+
+
+def test_what_changed_is_listed_only_in_its_own_group(cast, writing, ferndale, sign_in):
+    helper = sign_in(cast.organiser)
+    send(sign_in(cast.member), writing, title="Joint planning", changed="We plan together.")
+    press(helper, helper.get(writing))
+
+    assert "Joint planning" in text(sign_in(ferndale).get(at("support", cast.cluster)))
+    assert "Joint planning" not in text(sign_in(cast.outsider).get(at("support", cast.foreign_cluster)))

@@ -169,3 +169,10 @@ def test_another_sign_or_abbreviation_is_no_spelling_mistake(cast, counted, befo
     actions.choose(cast.cluster, [now], by=cast.organiser)
 
     assert cast.cluster.tallies.current().get(title=now).numbers.exists() == keeps
+
+
+def test_nobody_enters_the_numbers_of_another_school(cast, counted, sign_in):
+    theirs = f"{at('enter_numbers', cast.cluster)}?school={cast.brook_lane.pk}"
+
+    assert send(sign_in(cast.member), theirs, **{f"number_{counted.pk}_autumn": 40}).status_code == 403
+    assert counted.numbers.get(school=cast.brook_lane).number == 4

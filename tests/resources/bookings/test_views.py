@@ -185,7 +185,7 @@ def test_the_pages_take_few_queries(cast, minibus, draft, sign_in, count):
         booking = actions.book(draft(day=day), by=cast.sbm)
     owners = [page(name, booking) for name in ("booking", "decide", "cancel", "used")]
 
-    assert [queries(sign_in(cast.organiser), url) for url in owners] == [6, 7, 7, 4]
+    assert [queries(sign_in(cast.organiser), url) for url in owners] == [6, 7, 7, 5]
     assert [queries(sign_in(cast.sbm), url) for url in (page("move", booking), minibus.get_absolute_url())] == [6, 10]
 
 
@@ -336,3 +336,20 @@ def test_the_sum_beside_the_button_says_if_it_leaves_out_vat(cast, share, sign_i
     address = share(vat_percent=vat).get_absolute_url()
 
     assert f"{said}</span>" in text(sign_in(cast.sbm).get(f"{address}?date=2027-01-14&start=10am&end=1pm"))
+
+
+def test_who_leads_two_schools_cannot_book_for_a_third(cast, book):
+    factories.post(cast.sbm, cast.ferndale, "sbm")
+
+    book(cast.sbm, **tick((14, 10, 12)), school=cast.brook_lane.pk)
+
+    assert not Booking.objects.exists()
+
+
+def test_decisions_of_another_group_that_may_book_it_are_not_offered(cast, share, sign_in):
+    hall = share(name="Hall", kind="room", groups=[cast.cluster, cast.governors])
+    factories.decision(cast.cluster, cast.organiser, "We share a bus.")
+
+    shown = [text(sign_in(user).get(hall.get_absolute_url())) for user in (cast.member, cast.governor)]
+
+    assert ["We share a bus." in each for each in shown] == [True, False]

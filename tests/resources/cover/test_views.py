@@ -316,7 +316,7 @@ def test_the_pages_take_few_queries(cast, need, site_manager, sign_in, count):
     ours += [page("cancel_cover", accepted), page("confirm_cover", accepted)]
     theirs = [page("cover_request", request), page("offer_cover", request), page("withdraw_cover", accepted)]
 
-    assert [queries(sign_in(cast.sbm), url) for url in ours] == [6, 10, 4, 3]
+    assert [queries(sign_in(cast.sbm), url) for url in ours] == [6, 10, 4, 4]
     assert [queries(sign_in(cast.organiser), url) for url in theirs] == [6, 8, 8]
 
 
@@ -384,3 +384,26 @@ def test_cover_that_was_accepted_meanwhile_is_not_cancelled_unread(cast, need, s
     assert CoverRequest.objects.get().can_be_cancelled
     press(client, stopped)
     assert "has agreed to send someone" not in words(client.get(page("cancel_cover", cover)))
+
+
+def test_who_leads_two_schools_cannot_ask_for_a_third(cast, sign_in, ask):
+    factories.post(cast.sbm, cast.ferndale, "sbm")
+    client = sign_in(cast.sbm)
+
+    checked = press(client, client.get(ask), work="caretaker", school=cast.brook_lane.pk)
+    press(client, checked, "save")
+
+    assert not CoverRequest.objects.exists()
+
+
+def test_someone_who_has_not_agreed_to_be_on_the_list_is_not_suggested(cast, sign_in, ask, site_manager):
+    entry = {"group": cast.cluster, "school": cast.brook_lane, "person": site_manager, "work": "caretaker", "days": [1]}
+    SupplyPerson.objects.create(**entry, skills="Boilers", checked_on="2026-09-01", asked_by=cast.lender)
+    client = sign_in(cast.member)
+
+    shown = client.get(ask)
+    asked = press(client, shown, work="caretaker")
+
+    assert CoverRequest.objects.exists()
+    for response in (shown, asked):
+        assert site_manager.name not in text(response)

@@ -9,12 +9,13 @@ from django.urls import reverse
 from clusters.actions import close
 from clusters.models import School
 from clusters.permissions.table import Job
+from ledger.models import Recharge
 from meetings.models import CalendarAddress
 from outbox.models import News
 from resources import home
 from resources.models import SharedPerson, SharingSchool, WeeklyTime
 from resources.staff import actions
-from resources.tasks import withdraw_from_closed_schools
+from resources.tasks import charge_for_shared_staff, withdraw_from_closed_schools
 from tests import factories
 from tests.closing import LATER, converts
 from tests.leaving import school_leaves
@@ -505,3 +506,33 @@ def test_leave_to_read_papers_does_not_show_a_former_member_the_timetable(cast, 
     cast.cluster.grants.create(what="papers", to_person=head, granted_by=cast.organiser)
 
     assert "Friday" not in words(sign_in(head).get(page("shared_person", therapist)))
+
+
+def test_who_leads_two_schools_shares_nobody_in_the_name_of_a_third(cast, sign_in):
+    factories.post(cast.sbm, cast.ferndale, Job.SBM)
+
+    send(sign_in(cast.sbm), page("share_person", cast.cluster), **TYPED, employer=cast.brook_lane.pk)
+
+    assert not SharedPerson.objects.exists()
+
+
+def test_who_leads_two_schools_cannot_call_off_visits_as_the_employer(cast, add, agree, therapist, sign_in):
+    factories.post(cast.sbm, cast.ferndale, Job.SBM)
+    add(cast.moss_bank, cast.ferndale)
+    agree()
+
+    send(sign_in(cast.sbm), page("be_away", therapist), **boxes("starts_on", "14 1 2027"), school=cast.brook_lane.pk)
+
+    assert not therapist.absences.exists()
+
+
+def test_a_school_finds_only_its_own_recharges(cast, add, agree, therapist, sign_in, now):
+    add(cast.moss_bank, cast.ferndale)
+    agree()
+    now.move_to("2027-02-08T09:00Z")
+    charge_for_shared_staff()
+
+    shown = text(sign_in(cast.sbm).get(therapist.get_absolute_url()))
+
+    listed = {each.debtor: each.get_absolute_url() in shown for each in Recharge.objects.all()}
+    assert listed == {cast.moss_bank: True, cast.ferndale: False}

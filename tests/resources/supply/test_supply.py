@@ -183,3 +183,16 @@ def test_nobody_is_asked_for_a_group_that_their_school_is_not_in_or_that_is_clos
     entry.group = close(cast.cluster, reason="Merged", by=cast.officer)
 
     assert "North cluster was closed" in refusal_of(actions.ask, entry, by=cast.lender)
+
+
+def test_a_school_cannot_ask_the_staff_of_another(cast, ask):
+    ask(post=cast.site_manager.posts.get().pk)
+
+    assert not SupplyPerson.objects.exists()
+
+
+def test_only_their_own_school_knows_that_someone_was_asked(cast, ask, read, sign_in, site_manager):
+    ask()
+
+    assert site_manager.name in text(sign_in(cast.lender).get(page("supply", cast.cluster)))
+    assert site_manager.name not in read()

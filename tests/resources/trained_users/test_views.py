@@ -125,3 +125,9 @@ def test_a_school_outside_the_group_lists_nobody(cast, contract):
     entry = TrainedUser(contract=contract, school=cast.far_away, person=cast.outsider)
 
     assert "isn’t in North cluster" in refusal_of(actions.ask_trained_user, entry, by=cast.outsider)
+
+
+def test_a_school_cannot_name_the_staff_of_another(cast, contract, sign_in):
+    send(sign_in(cast.lender), page("add_trained_user", contract), post=cast.site_manager.posts.get().pk)
+
+    assert not TrainedUser.objects.exists()

@@ -78,3 +78,17 @@ def test_it_is_offered_only_where_someone_was_named(cast, session, reserve, now,
 
     assert "Who came?" in page
     assert "Someone else came" not in page
+
+
+def test_places_on_another_course_are_neither_listed_nor_changed(cast, session, reserve, opened, on, now, sign_in):
+    name(reserve(cast.moss_bank)[0], person=cast.member, by=cast.sbm)
+    foreign = opened(on(host_school=cast.far_away), group=cast.foreign_cluster, by=cast.outsider)
+    place = name(places.reserve(foreign, cast.far_away, by=cast.outsider)[0], typed_name="Jo Hill", by=cast.outsider)
+    now.move_to("2027-01-15T09:00Z")
+    record_attendance(place.session, {place: (Place.Attendance.ABSENT, "")}, by=cast.outsider)
+    client = sign_in(cast.organiser)
+
+    send(client, reverse("training:stand_in", args=[session.pk]), place=place.pk, name="Dee Deputy")
+
+    assert foreign.places.get().typed_name == "Jo Hill"
+    assert "Jo Hill" not in words(client.get(reverse("training:attendance", args=[session.pk])))

@@ -410,3 +410,9 @@ def test_an_old_page_does_not_go_on_with_the_invoice_of_a_cancelled_course(cast,
 
     assert (stopped.redirect_chain, "has been cancelled" in text(stopped)) == ([], True)
     assert press(client, stopped).redirect_chain
+
+
+def test_no_school_from_outside_is_offered_as_the_payer(cast, course, sign_in):
+    shown = text(sign_in(cast.sbm).get(reverse("training:share_cost", args=[course.pk])))
+
+    assert [school.name in shown for school in (cast.brook_lane, cast.far_away)] == [True, False]

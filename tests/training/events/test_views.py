@@ -347,3 +347,12 @@ def test_a_number_in_a_title_is_neither_a_time_nor_a_limit(plan, line, title):
     plan(programme=line)
 
     assert [(item.title, item.capacity) for item in Event.objects.get().items.all()] == [(title, None)]
+
+
+def test_an_event_that_is_not_public_stays_hidden_once_people_have_booked(cast, client, sign_in):
+    event = publish(cast.cluster, by=cast.organiser)
+    tickets.book(event, [], by=cast.member)
+
+    for name in ("training:events", "training:events_ics"):
+        assert "Every child talks" not in client.get(reverse(name)).text
+    assert sign_in(cast.outsider).get(event.get_absolute_url()).status_code == 404

@@ -154,3 +154,12 @@ def test_a_stand_in_does_not_get_the_feedback_of_the_person_who_was_booked(
     first = str(data_of(cast.site_manager))
     assert "A trainer who listens" in first
     assert "We check the ladders" not in first
+
+
+def test_an_organiser_reads_only_what_was_said_of_their_own_course(cast, session, reserve, opened, on, now, sign_in):
+    foreign = opened(on(host_school=cast.far_away), group=cast.foreign_cluster, by=cast.outsider)
+    Feedback.objects.create(place=reserve(cast.moss_bank)[0], useful="The checklist")
+    now.move_to(session.ends_at + timedelta(days=1))
+
+    assert "The checklist" in text(sign_in(cast.organiser).get(session.course.get_absolute_url()))
+    assert "The checklist" not in text(sign_in(cast.outsider).get(foreign.get_absolute_url()))

@@ -454,3 +454,22 @@ def test_after_naming_one_more_the_page_lists_everyone_who_is_going(cast, course
     saved = press(client, form, **{f"person_{empty}": "else", f"typed_{empty}": "Ann Lee"})
 
     assert "Saved. Going: Sam Fox; Ann Lee." in text(saved)
+
+
+def test_no_place_is_reserved_in_the_session_of_another_course(cast, course, opened, on, sign_in):
+    foreign = opened(on(host_school=cast.far_away), group=cast.foreign_cluster, by=cast.outsider).sessions.get()
+
+    send(sign_in(cast.sbm), page("reserve", course), number=1, session=foreign.pk)
+
+    assert not Place.objects.exists()
+
+
+def test_a_school_neither_reads_nor_reserves_the_places_of_another(cast, course, reserve, sign_in):
+    name(reserve(cast.brook_lane)[0], typed_name="Jo Hill", by=cast.organiser)
+    client, theirs = sign_in(cast.sbm), f"?school={cast.brook_lane.pk}"
+
+    send(client, page("reserve", course) + theirs, number=1)
+
+    assert Place.objects.count() == 1
+    for address in (course.get_absolute_url(), page("names", course)):
+        assert "Jo Hill" not in text(client.get(address + theirs, follow=True))

@@ -177,3 +177,10 @@ def test_one_person_and_one_qualification_are_not_kept_under_two_spellings(cast,
 
     assert "This person is in the list" in text(typed)
     assert Qualification.objects.get().title == "First aid"
+
+
+def test_a_school_enters_nothing_for_the_staff_of_another(cast, add, sign_in):
+    refused = text(send(sign_in(cast.sbm), add, user=cast.organiser.pk, **AWARDED))
+
+    assert not Qualification.objects.exists()
+    assert cast.organiser.name not in refused

@@ -255,3 +255,25 @@ def test_a_qualification_is_locked_before_its_reminders_are_deleted(cast, course
     before, deleted, _ = "\n".join(each["sql"] for each in asked).partition('DELETE FROM "training_renewalreminder"')
     assert deleted
     assert re.search('FROM "clusters_qualification".* FOR (NO KEY )?UPDATE', before)
+
+
+def test_who_runs_another_course_neither_reads_nor_corrects_these_names(cast, opened, on, reserve, now, sign_in):
+    foreign = opened(on(host_school=cast.far_away), group=cast.foreign_cluster, by=cast.outsider).sessions.get()
+    place = name(reserve(cast.moss_bank)[0], typed_name="Jo Hill", by=cast.sbm)
+    now.move_to(foreign.ends_at)
+    record_everyone(place.session, by=cast.organiser)
+    client = sign_in(cast.outsider)
+
+    send(client, f"{reverse('training:correct_name', args=[foreign.pk])}?place={place.pk}", name="Jo Hall")
+
+    assert fresh(place).typed_name == "Jo Hill"
+    assert "Jo Hill" not in text(client.get(reverse("training:results", args=[foreign.pk])))
+
+
+def test_other_schools_on_the_course_cannot_open_a_certificate(cast, attended, enter, sign_in):
+    place = attended[1]
+    enter(**{f"result_{place.pk}": "70", f"file_{place.pk}": SimpleUploadedFile("jo.txt", b"Certificate")})
+
+    file = reverse("training:certificate", args=[Certificate.objects.get().qualification_id])
+
+    assert sign_in(cast.third).get(file).status_code == 404

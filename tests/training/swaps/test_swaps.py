@@ -367,3 +367,21 @@ def test_whoever_is_named_again_does_not_read_that_they_lost_their_place(cast, o
     name(name(ours, person=None, by=cast.sbm), person=cast.site_manager, by=cast.sbm)
 
     assert news_to(cast.site_manager) == [f"Managing safely: Your session is now: {ours.session}"]
+
+
+def test_an_offer_is_listed_neither_for_other_schools_nor_on_other_courses(cast, ours, opened, on, sign_in):
+    swap = actions.offer(ours, cast.brook_lane, session=None, by=cast.sbm)
+    other = opened(on(28), title="Ladders")
+    link, listing = swap.get_absolute_url(), reverse("training:list")
+
+    assert [link in text(sign_in(user).get(listing)) for user in (cast.organiser, cast.third)] == [True, False]
+    assert link not in text(sign_in(cast.organiser).get(other.get_absolute_url()))
+
+
+def test_a_school_cannot_give_the_place_of_a_third_in_return(cast, course, days, ours, theirs, sign_in):
+    (place,) = places.reserve(course, cast.ferndale, session=days[1], by=cast.third)
+    swap = actions.offer(ours, cast.brook_lane, session=days[1], by=cast.sbm)
+
+    send(sign_in(cast.organiser), swap.get_absolute_url(), place=place.pk)
+
+    assert fresh(place).session == days[1]

@@ -262,3 +262,11 @@ def test_a_place_that_is_passed_on_matters_to_the_cost_if_it_changes_school(cast
     actions.let_in(waiting, instead_of=absent, by=cast.organiser)
 
     assert any("after the cost was shared" in line for line in news_to(cast.organiser)) == is_told
+
+
+def test_someone_who_came_without_booking_counts_for_no_school_from_outside(cast, event, on_the_day):
+    client = on_the_day()
+
+    press(client, client.get(page("add_walk_in", event)), name="Tia Shah", school=cast.far_away.pk)
+
+    assert not event.session.places.exists()

@@ -10,7 +10,7 @@ from django.urls import reverse
 from outbox.models import Email
 from tests import factories
 from tests.pages import press, send, text
-from tests.training.events.typed import PROGRAMME
+from tests.training.events.typed import PROGRAMME, publish
 from training.events import actions as events
 from training.feedback.links import link_to_answer
 from training.models import Place, Ticket
@@ -375,3 +375,42 @@ def test_links_outlast_a_new_secret_key_only_while_the_old_one_is_a_fallback(cas
 
     settings.SECRET_KEY_FALLBACKS = []
     assert [client.get(link).status_code for link in links] == [404, 404]
+
+
+@pytest.fixture
+def foreign_tickets(cast):
+    """(a ticket with a place, one that waits) for the event of another council's cluster."""
+    foreign = publish(cast.foreign_cluster, by=cast.outsider, is_public="on", maximum="1")
+    return [actions.book(foreign, [], by=factories.person(name=name)) for name in ("Hal Holt", "Wyn Waite")]
+
+
+def test_organisers_neither_see_nor_remove_the_guests_of_another_event(cast, event, foreign_tickets, sign_in):
+    client, guests = sign_in(cast.organiser), reverse("training:guests", args=[event.pk])
+
+    assert "Wyn Waite" not in text(client.get(guests))
+    send(client, f"{guests}remove/?ticket={foreign_tickets[0].pk}")
+
+    assert Ticket.objects.count() == 2
+
+
+def test_the_guests_of_another_event_are_not_checked_in_or_let_in(cast, event, foreign_tickets, sign_in, now):
+    held, waiting = foreign_tickets
+    now.move_to(event.session.starts_at)
+    client = sign_in(cast.organiser)
+
+    client.post(reverse("training:guests", args=[event.pk]), {"come": held.pk})
+    let_in = client.get(f"{reverse('training:let_in', args=[event.pk])}?ticket={waiting.pk}", follow=True)
+
+    assert not Place.objects.attended().exists()
+    assert "Wyn Waite" not in text(let_in)
+
+
+def test_nobody_is_let_in_instead_of_the_guest_of_another_event(cast, event, foreign_tickets, sign_in, now):
+    *_, waiting = (actions.book(event, [], by=by) for by in (cast.member, cast.sbm, cast.site_manager))
+    now.move_to(event.session.starts_at)
+    let_in = f"{reverse('training:let_in', args=[event.pk])}?ticket={waiting.pk}"
+
+    refused = text(send(sign_in(cast.organiser), let_in, instead_of=foreign_tickets[0].pk))
+
+    assert "Choose someone else" in refused
+    assert "Hal Holt" not in refused
