@@ -654,3 +654,15 @@ def test_a_new_address_is_not_confirmed_once_the_organisation_uses_a_second_fact
 
     assert thief.post("/account/confirm-email/", {"code": code_in_the_email()}).status_code == 403
     assert User.objects.get(pk=head.pk).email == head.email
+
+
+def test_the_account_of_someone_else_is_neither_shown_nor_removed(client, head, provider):
+    provider(email=head.email, **VOUCHED_FOR)
+    press(client)
+    claims = {"id_token": {"email": "tate@brooklane.example"}}
+    theirs = SocialAccount.objects.create(user=factories.person(), provider="council", uid="5", extra_data=claims)
+
+    page = client.post(reverse("socialaccount_connections"), {"account": theirs.pk}, follow=True)
+
+    assert SocialAccount.objects.contains(theirs)
+    assert "tate@" not in text(page)

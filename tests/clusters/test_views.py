@@ -321,3 +321,21 @@ def test_adding_a_school_that_is_about_to_convert_says_that_its_academy_does_not
 
     assert warning in words(press(officer, form, text=str(cast.moss_bank.urn)))
     assert warning not in words(press(officer, form, text=f"{cast.moss_bank.urn}\n{academy.urn}"))
+
+
+def test_the_invitations_of_another_group_are_neither_shown_nor_withdrawn(cast, invitation, sign_in):
+    (school,) = actions.put_in(
+        cast.foreign_cluster, [factories.school("Hill Top")], starts_on=timezone.localdate(), by=cast.outsider
+    ).invited
+    theirs = SchoolInvitation.objects.open().filter(school=school)
+
+    shown = send(sign_in(cast.organiser), at("invited_schools", cast.cluster), invitation=theirs.get().pk)
+
+    assert theirs.exists()
+    assert "Hill Top" not in text(shown)
+
+
+def test_a_governor_group_is_not_matched_to_the_cluster_of_another_council(cast, officer):
+    submit(officer, "clusters:edit_group", cast.governors.slug, matched_cluster=cast.foreign_cluster.pk)
+
+    assert Group.objects.get(pk=cast.governors.pk).matched_cluster == cast.cluster

@@ -11,7 +11,7 @@ from ledger.models import SharedInvoice
 from resources.bookings.actions import book
 from resources.models import Booking, Resource
 from tests import factories
-from tests.pages import text
+from tests.pages import submit, text
 from tests.resources.helpers import at
 from training.models import Course
 
@@ -71,3 +71,11 @@ def test_decisions_that_one_may_not_read_are_not_offered(cast, sign_in, decision
     form = text(sign_in(cast.organiser).get(reverse("ledger:draft", args=[cast.cluster.slug])))
 
     assert [each.text in form for each in (decision, other, draft)] == [True, False, False]
+
+
+def test_the_decision_of_another_group_cannot_be_sent_by_its_number(cast, sign_in, decision):
+    other = factories.decision(cast.foreign_cluster, cast.outsider, "We share a bus.")
+
+    refused = submit(sign_in(cast.organiser), "ledger:draft", cast.cluster.slug, step="save", decision=other.pk)
+
+    assert "decision" in refused.context["form"].errors

@@ -91,3 +91,11 @@ def test_a_business_manager_leaves_a_note_for_the_next_one(cast, sign_in):
 
     factories.post(successor, cast.moss_bank, Job.SBM)
     assert "goes in on the 25th" in text(sign_in(successor).get(reverse("handover", args=[cast.moss_bank.pk])))
+
+
+def test_the_note_for_the_next_head_teacher_is_not_shown_to_the_business_manager(cast, sign_in):
+    factories.post(factories.person(), cast.moss_bank, ends_on="2026-09-01", note="Check the office’s figures.")
+    url = reverse("handover", args=[cast.moss_bank.pk])
+
+    assert "Check the office’s figures." in text(sign_in(cast.member).get(url))
+    assert "Check the office’s figures." not in text(sign_in(cast.sbm).get(url))

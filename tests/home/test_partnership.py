@@ -142,3 +142,15 @@ def test_it_takes_few_queries(cast, client, sign_in, partnership, rows):
     page, member = partnership.get_absolute_url(), sign_in(cast.member)
 
     assert [queries(client, page), queries(member, page), queries(member, f"{page}?public")] == [9, 11, 11]
+
+
+def test_a_measure_for_members_is_not_shown_where_none_is_public(client, partnership):
+    measured(partnership, title="Exclusions")
+
+    assert "Exclusions" not in text(client.get(partnership.get_absolute_url()))
+
+
+def test_a_withdrawn_document_is_not_named(cast, sign_in, partnership):
+    factories.document(partnership, cast.lead, "Sent by mistake", withdrawn_at=timezone.now(), withdrawn_by=cast.lead)
+
+    assert "Sent by mistake" not in text(sign_in(cast.member).get(partnership.get_absolute_url()))

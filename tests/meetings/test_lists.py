@@ -4,6 +4,7 @@ import re
 from datetime import UTC, datetime, timedelta
 
 import pytest
+from django.urls import reverse
 from django.utils import timezone
 
 from clusters.models import Grant
@@ -202,3 +203,13 @@ def test_what_is_made_up_counts_as_not_asked(cast, sign_in, held, asked):
     held("Budgets")
 
     assert listed(sign_in(cast.member), **asked) == ["Budgets"]
+
+
+def test_the_past_meetings_of_other_groups_are_not_listed(cast, sign_in):
+    for group, title in (cast.cluster, "Autumn meeting"), (cast.governors, "A grievance"):
+        factories.meeting(group, cast.officer, cast.moss_bank, "2026-10-14", title)
+
+    shown = text(sign_in(cast.member).get(reverse("meetings:past")))
+
+    assert "Autumn meeting" in shown
+    assert "A grievance" not in shown

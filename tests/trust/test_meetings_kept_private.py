@@ -1,5 +1,6 @@
 """What someone may not read on a meeting's pages doesn't reach them through a booking, a course or their own data."""
 
+from datetime import UTC, datetime
 from importlib import import_module
 
 import pytest
@@ -7,6 +8,8 @@ from django.apps import apps
 from django.urls import reverse
 
 from clusters.permissions.table import Job
+from meetings.actions import schedule
+from meetings.models import Meeting, Minutes
 from outbox.models import Email
 from resources.bookings import rooms
 from resources.models import Booking
@@ -120,3 +123,37 @@ def test_the_decision_on_the_page_that_changes_a_course(cast, sign_in, decision,
 
     course.refresh_from_db()
     assert (course.title, course.decision) == ("Safer recruitment", decision)
+
+
+def test_the_decisions_and_actions_of_draft_minutes(cast, sign_in):
+    decision = factories.decision(cast.cluster, cast.organiser, PRIVATE)
+    meeting, head = decision.meeting, sign_in(cast.member)
+    meeting.attendances.create(school=cast.moss_bank, state="absent", recorded_by=cast.organiser)
+    meeting.decisions.update(object_by="2026-11-30")
+    action = meeting.followups.create(text=PRIVATE, owner=cast.member, due_on="2026-11-30", recorded_by=cast.organiser)
+    pages = [
+        *(row.get_absolute_url() for row in (meeting, decision, cast.cluster)),
+        reverse("to_do"),
+        reverse("handover", args=[cast.moss_bank.pk]),
+        reverse("end_post", args=[cast.member.posts.get().pk]),
+        reverse("meetings:reply", args=[decision.pk]),
+        reverse("meetings:followup", args=[action.pk]),
+    ]
+    assert [url for url in pages if PRIVATE in text(head.get(url))] == pages
+
+    Minutes.objects.update(sent_at=None)
+
+    assert [url for url in pages if PRIVATE in text(head.get(url))] == []
+    assert sign_in(cast.organiser).get(reverse("meetings:discuss_again", args=[decision.pk])).status_code == 404
+
+
+@pytest.mark.parametrize("are_sent", [True, False])
+def test_an_action_of_draft_minutes_in_the_next_invitation(cast, emails_to, are_sent):
+    met = factories.decision(cast.cluster, cast.organiser).meeting
+    met.followups.create(text=PRIVATE, owner=cast.member, due_on="2026-11-30", recorded_by=cast.organiser)
+    Minutes.objects.update(sent_at=met.ends_at if are_sent else None)
+    times = {"starts_at": datetime(2027, 1, 14, 13, tzinfo=UTC), "ends_at": datetime(2027, 1, 14, 15, tzinfo=UTC)}
+
+    schedule(Meeting(group=cast.cluster, title="Spring meeting", place="Hall", **times), by=cast.organiser)
+
+    assert (PRIVATE in emails_to(cast.member)[0].text) == are_sent

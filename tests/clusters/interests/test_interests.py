@@ -237,3 +237,10 @@ def test_a_head_teacher_finds_where_to_declare_interests(cast, sign_in):
     school = cast.moss_bank.get_absolute_url()
 
     assert [PAGE in text(sign_in(each).get(school)) for each in (cast.member, cast.sbm)] == [True, False]
+
+
+def test_the_page_for_declaring_shows_nobody_elses_interests(cast, sign_in):
+    actions.declare(["Owner of Rowan Ltd since 2019"], by=cast.governor)
+
+    assert "Rowan Ltd" in text(sign_in(cast.governor).get(PAGE))
+    assert "Rowan Ltd" not in text(sign_in(cast.outsider).get(PAGE))

@@ -246,3 +246,12 @@ def test_an_organisation_that_gave_notice_can_be_added_again(cast, organiser):
     added = press(organiser, press(organiser, page, organisation=college.pk, starts_on_year=2027))
 
     assert "West College joins North cluster on Tuesday 23 November 2027." in words(added)
+
+
+def test_a_partner_of_another_council_is_not_chosen_by_its_number(cast, organiser):
+    theirs = factories.partner("Far College", area=cast.elsewhere)
+
+    refused = submit(organiser, "clusters:add_partner", cast.cluster.slug, organisation=theirs.pk)
+
+    assert "Far College" not in text(refused)
+    assert list(refused.context["form"].errors) == ["organisation"]

@@ -93,9 +93,9 @@ def test_a_colleague_sees_people_of_today_and_later_with_those_who_are_invited(c
     assert "A later head<small>Head teacher<br>From 1 September 2099" in shown
     assert "A former head" not in shown
     assert "No head teacher on record" not in shown
+    assert "Head teacher, Moss Bank" not in page_of(sign_in(cast.outsider), cast.moss_bank)
     cast.member.posts.update(ends_on="2026-01-05")
     assert "No head teacher on record" in page_of(sbm, cast.moss_bank)
-    assert "Head teacher, Moss Bank" not in page_of(sign_in(cast.outsider), cast.moss_bank)
 
 
 def test_people_are_offered_what_they_may_change(cast, sign_in):

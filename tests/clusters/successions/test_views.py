@@ -215,3 +215,12 @@ def test_the_page_says_who_loses_their_roles_in_groups(sign_in, succession, cast
 
     assert "if they move, or have another job at one of its schools or its council. Anyone else" in shown
     assert "Anyone else loses them once the old school has closed, after 4 weeks’ notice" in shown
+
+
+def test_nobody_of_another_school_is_moved(sign_in, succession, old, cast):
+    factories.post(factories.person(), old)
+    theirs = cast.outsider.posts.get(school=cast.far_away)
+
+    submit(sign_in(cast.officer), "clusters:succession", succession.pk, people=[theirs.pk])
+
+    assert list(cast.outsider.posts.filter(school__isnull=False).values_list("pk", "ends_on")) == [(theirs.pk, None)]

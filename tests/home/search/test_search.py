@@ -366,3 +366,28 @@ def test_another_word_or_number_is_not_taken_for_a_typing_error(cast, title, typ
     factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, title=title)
 
     assert names(cast.member, typed) == []
+
+
+def test_what_was_withdrawn_is_not_found(cast):
+    fill(cast.cluster, cast.organiser, cast.brook_lane)
+    assert {"Stories", "Documents"} <= set(dict(names(cast.member, "zebra")))
+
+    cast.cluster.stories.update(withdrawn_at=timezone.now())
+    cast.cluster.documents.update(withdrawn_at=timezone.now(), withdrawn_by=cast.organiser)
+
+    assert not {"Stories", "Documents"} & set(dict(names(cast.member, "zebra")))
+
+
+def test_a_governor_finds_only_the_documents_that_are_for_governors(cast):
+    factories.document(cast.cluster, cast.organiser, title="Zebra policy", reach="governors")
+    factories.document(cast.cluster, cast.organiser, title="Zebra complaint")
+
+    assert names(cast.governor, "zebra") == [("Documents", "Zebra policy")]
+
+
+def test_nobody_is_found_who_is_only_invited_or_has_left(cast):
+    for name, fields in ("Here", {}), ("Invited", {"accepted_at": None}), ("Gone", {"ends_on": timezone.localdate()}):
+        post = factories.post(factories.person(name=f"Zebra {name}"), cast.moss_bank, "teacher")
+        Post.objects.filter(pk=post.pk).update(**fields)
+
+    assert names(cast.member, "zebra") == [("People", "Zebra Here")]

@@ -416,3 +416,11 @@ def test_the_pack_of_a_cancelled_meeting_says_so_and_has_no_link_to_join(cast, s
 
     said = " ".join(pack_for(sign_in(cast.member), meeting).pages[0].extract_text().split())
     assert ("Cancelled Snow" in said, "meet.example" in said) == (True, False)
+
+
+def test_nobody_gives_the_view_of_another_school(cast, sign_in, meeting):
+    typed = {str(meeting.agenda.first().pk): "We are against it."}
+
+    sign_in(cast.member).post(f"{page('views', meeting)}?school={cast.brook_lane.pk}", typed)
+
+    assert not View.objects.exists()

@@ -415,3 +415,11 @@ def test_an_academy_is_not_shown_as_asked_if_it_opened_after_its_schools_last_da
     away = sign_in(cast.organiser).get(marked_late.get_absolute_url()).context["away"]
 
     assert {school for school, _ in away} == {cast.ferndale, cast.moss_bank}
+
+
+def test_nobody_replies_for_another_school(cast, sign_in, decision):
+    url = f"{page('reply', decision)}?school={cast.moss_bank.pk}"
+
+    send(sign_in(cast.organiser), url, choice="agree")
+
+    assert not decision.replies.exists()

@@ -368,3 +368,22 @@ def test_a_closed_group_holds_no_item_over_and_shares_no_minutes(cast, begun):
         send(begun, held_over=[begun.agenda.last()], by=cast.organiser)
     with pytest.raises(ValidationError, match="North cluster was closed"):
         share_with_governors(begun, PDF, by=cast.organiser)
+
+
+def test_the_meetings_of_other_groups_are_not_offered_to_agree_them(cast, sign_in, minutes, now):
+    for group, title in (cast.cluster, "Summer meeting"), (cast.governors, "A grievance"):
+        factories.meeting(group, cast.officer, cast.moss_bank, "2027-01-21", title)
+    now.move_to("2027-01-22T09:00Z")
+
+    shown = text(sign_in(cast.organiser).get(reverse("meetings:agree_minutes", args=[minutes.meeting_id])))
+
+    assert "Summer meeting" in shown
+    assert "A grievance" not in shown
+
+
+def test_a_draft_is_not_shared_with_governors(cast, sign_in, begun):
+    decisions.record(begun, text="We share a bus.", by=cast.organiser)
+
+    submit(sign_in(cast.organiser), "meetings:share_minutes", begun.pk)
+
+    assert not cast.cluster.documents.exists()

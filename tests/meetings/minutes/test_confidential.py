@@ -226,3 +226,13 @@ def test_only_its_last_reader_is_warned_of_it_on_leaving(cast, minutes, sign_in,
 
     assert (link in text(sign_in(cast.organiser).get(leaving))) != has_other_reader
     assert link not in text(sign_in(cast.officer).get(leaving))
+
+
+def test_someone_who_was_not_offered_cannot_be_made_a_reader(cast, sign_in, part):
+    client = sign_in(cast.of_cluster.chair)
+    opened = client.get(reverse("meetings:confidential_part", args=[part.pk]))
+
+    press(client, opened, readers=[cast.member.pk, cast.sbm.pk])
+
+    assert cast.sbm not in part.readers.all()
+    assert str(cast.outsider) not in text(opened)

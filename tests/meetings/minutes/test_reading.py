@@ -300,3 +300,12 @@ def test_notes_do_not_say_who_was_there(cast, sign_in, begun, line, is_said):
     found = sign_in(cast.organiser).post(page, {"file": files.upload("notes.docx", word(line))})
 
     assert ("We don’t record attendance from them" in text(found)) == is_said
+
+
+def test_only_the_meetings_own_items_and_people_are_offered(cast, sign_in, begun, foreign_item):
+    found = text(send(sign_in(cast.organiser), reverse("meetings:notes_from_word", args=[begun.pk]), text=NOTES))
+
+    assert "Moderation</option>" in found
+    assert foreign_item.text not in found
+    assert f"{cast.member}</option>" in found
+    assert str(cast.outsider) not in found

@@ -389,3 +389,38 @@ def test_a_decision_that_was_saved_by_a_refused_press_can_be_removed_at_once(cas
     press(client, refused, do="remove")
 
     assert not begun.decisions.exists()
+
+
+@pytest.mark.parametrize(("kind", "rows"), [("decision", "decisions"), ("action", "followups")])
+def test_a_line_of_another_meeting_is_neither_read_nor_changed(cast, sign_in, begun, page, foreign_item, kind, rows):
+    theirs = getattr(foreign_item.meeting, rows)
+    row = theirs.create(item=foreign_item, text="Suspend Mr Grey", recorded_by=cast.outsider)
+    client, line = sign_in(cast.organiser), f"{kind}-{begun.agenda.first().pk}-{row.pk}"
+
+    assert "Mr Grey" not in text(client.get(page, {"line": line}))
+    for do in ("save", "remove"):
+        client.post(page, {"do": do, "line": line, "line-text": "Keep him"})
+
+    assert theirs.get().text == "Suspend Mr Grey"
+
+
+@pytest.mark.parametrize("forged", ["note", "decision", "drop"])
+def test_an_item_of_another_meeting_is_neither_written_about_nor_removed(cast, sign_in, page, foreign_item, forged):
+    sent = {
+        "note": {"do": "save", f"note-{foreign_item.pk}": "Forged"},
+        "decision": {"do": "save", "line": f"decision-{foreign_item.pk}", "line-text": "Forged"},
+        "drop": {"do": f"drop-{foreign_item.pk}"},
+    }
+
+    sign_in(cast.organiser).post(page, sent[forged])
+
+    assert foreign_item.meeting.agenda.not_put_off().filter(note=None, decisions=None).exists()
+
+
+def test_nobody_outside_the_group_is_offered_for_an_action_or_the_notes(cast, sign_in, begun, page):
+    client, item = sign_in(cast.organiser), begun.agenda.first()
+    action = press(client, client.get(page), do=f"action-{item.pk}")
+
+    for shown in (action, client.get(reverse("meetings:note_taker", args=[begun.pk]))):
+        assert str(cast.member) in text(shown)
+        assert str(cast.outsider) not in text(shown)

@@ -408,3 +408,21 @@ def test_the_time_the_place_and_the_last_day_come_before_the_dates(cast, sign_in
 
     assert f"1:30pm to 3:30pm. {poll.where}. Schools can answer until Wednesday 6 January." in overview
     assert f"{poll.where}. Please answer by Wednesday 6 January." in words(client.get(link))
+
+
+def test_nobody_answers_for_another_school(cast, sign_in, poll):
+    url = f"{page('answer_poll', poll)}?school={cast.ferndale.pk}"
+
+    sign_in(cast.member).post(url, {"date": poll.dates.first().pk, "answer": "no"})
+
+    assert not PollAnswer.objects.filter(school=cast.ferndale).exists()
+
+
+def test_the_poll_of_another_group_is_neither_listed_nor_answered(cast, sign_in, poll):
+    theirs = factories.poll(cast.foreign_cluster, cast.outsider, "2027-01-12", title="A grievance")
+    client = sign_in(cast.member)
+
+    client.post(page("answer_poll", poll), {"date": theirs.dates.get().pk, "answer": "no"})
+
+    assert not PollAnswer.objects.filter(date__poll=theirs).exists()
+    assert "A grievance" not in text(client.get(reverse("meetings:list")))
