@@ -5,6 +5,7 @@ from datetime import datetime, timedelta
 
 from django.conf import settings
 from django.contrib.sessions.backends import cached_db
+from django.contrib.sessions.backends.base import UpdateError
 from django.core.cache.backends.redis import RedisCache
 from django.utils import timezone
 from redis.exceptions import ConnectionError as CacheAway
@@ -33,9 +34,20 @@ class SessionStore(cached_db.SessionStore):
         if BEGAN in data and datetime.fromisoformat(data[BEGAN]) < now - settings.LONGEST_SESSION:
             return {}  # each save keeps it in the cache for another second
         if SEEN in data and datetime.fromisoformat(data[SEEN]) < now - OFTEN_ENOUGH:
+            if not self.model.objects.filter(pk=self.session_key).exists():  # as after a backup was restored
+                self.delete()
+                return super().load()
             data[SEEN] = now.isoformat()
             self.modified = True
         return data
+
+    def save(self, must_create=False):
+        """If the database no longer has it, the cache forgets it too: otherwise every page would fail."""
+        try:
+            super().save(must_create)
+        except UpdateError:
+            self.delete()
+            raise
 
     def get_expiry_age(self, **kwargs):
         """Seconds from now; at least one, for a cache keeps for ever what it is told to keep for none."""
@@ -57,7 +69,7 @@ class SessionStore(cached_db.SessionStore):
 class ForgivingCache(RedisCache):
     """A cache that seems to be empty while it can't be reached: sessions are then read from the database.
 
-    A session that ended meanwhile may work again, for its last hours at most, once the cache is back. A closed account
+    A session that ended meanwhile may work again, for five minutes at most, once the cache is back. A closed account
     stays closed: that is looked up on every request.
     """
 

@@ -7,7 +7,7 @@ x-portal: &portal
   env_file: portal.env
   environment: &settings
     DATABASE_URL: postgres://portal:${PORTAL_PASSWORD:?Put it in .env}@database/portal
-    REDIS_URL: redis://broker:6379/0
+    REDIS_URL: redis://:${BROKER_PASSWORD:?Put it in .env}@broker:6379/0
     MEDIA_ROOT: /var/lib/portal/media
   volumes: ["files:/var/lib/portal"]
   depends_on: [database, broker]
@@ -52,7 +52,7 @@ services:
   broker:
     image: docker.io/valkey/valkey:8
     restart: always
-    command: valkey-server --appendonly yes
+    command: [valkey-server, --appendonly, "yes", --requirepass, "${BROKER_PASSWORD:?Put it in .env}"]
     volumes: ["broker:/data"]
 
 volumes: {database: , files: , broker: }

@@ -9,6 +9,7 @@ import time_machine
 from allauth.mfa.totp.internal.auth import TOTP, generate_totp_secret
 from allauth.usersessions.models import UserSession
 from cryptography.hazmat.primitives.asymmetric import ec
+from django.contrib.sessions.backends.base import UpdateError
 from django.contrib.sessions.models import Session
 from django.core import mail
 from django.core.cache import caches
@@ -38,6 +39,25 @@ def test_a_session_ends_after_an_hour_without_a_page(browser):
     for minutes, signed_in in [(50, True), (100, True), (165, False)]:
         with time_machine.travel(began + timedelta(minutes=minutes), tick=False):
             assert is_signed_in(browser) == signed_in
+
+
+def test_a_session_that_only_the_cache_has_leads_to_signing_in(browser, head):
+    Session.objects.all().delete()  # as restoring a backup does
+
+    with time_machine.travel(timezone.now() + timedelta(minutes=10)):
+        assert browser.get("/account/settings/").url.startswith("/account/login/")
+        browser.post("/account/login/", {"login": head.email, "password": PASSWORD})
+        assert browser.get("/account/settings/").status_code == 200
+
+
+def test_a_session_that_cannot_be_saved_leaves_the_cache(browser):
+    session = browser.session
+    Session.objects.all().delete()
+
+    with pytest.raises(UpdateError):
+        session.save()
+
+    assert browser.get("/account/settings/").url.startswith("/account/login/")
 
 
 def test_a_busy_session_ends_after_a_day(browser):

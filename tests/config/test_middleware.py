@@ -21,6 +21,10 @@ def test_a_page_behind_a_secret_link_is_not_stored(cast, client):
     assert page.get("Cache-Control") == "private, no-store"
 
 
+def test_the_page_for_a_new_password_is_not_stored(client, db):
+    assert client.get("/account/password/reset/key/1-set-password/")["Cache-Control"] == "private, no-store"
+
+
 def test_a_public_page_may_be_stored(client, db):
     assert "Cache-Control" not in client.get("/privacy/").headers
 

@@ -1,5 +1,6 @@
 """The command that installs, upgrades and restores a portal: what it refuses before it changes anything."""
 
+import re
 from importlib.machinery import SourceFileLoader
 from importlib.util import module_from_spec, spec_from_loader
 
@@ -59,3 +60,12 @@ def test_upgrading_to_the_release_that_one_went_back_from_says_which_one_runs(po
 
     with pytest.raises(portal.Refused, match=r"runs 1\.0\.0\. `portal back` changes to 1\.1\.0 again"):
         portal.fetch("1.1.0")
+
+
+def test_a_new_installation_makes_up_a_password_for_redis(portal, tmp_path, monkeypatch):
+    for name in ("SETTINGS", "OWNER"):
+        monkeypatch.setattr(portal, name, tmp_path / name)
+
+    portal.write_settings(settings.BASE_DIR, "portal.example.org")
+
+    assert re.fullmatch(r"redis://:[0-9a-f]{48}@127\.0\.0\.1:6379/0", portal.setting("REDIS_URL", portal.SETTINGS))

@@ -7,8 +7,11 @@ import time
 from pathlib import Path
 
 import pytest
+from allauth.usersessions.models import UserSession
 from django.db import connection
 
+from accounts.models import User
+from accounts.sessions import SessionStore
 from config.copies import named_files
 from devtools.services import postgres_program
 from tests import factories
@@ -69,13 +72,16 @@ def workers(copy, new_valkey, tmp_path):
 
 
 def test_a_restored_portal_has_everything_and_writes_to_nobody_until_it_may(original, copy, workers, tmp_path):
+    session = SessionStore()
+    session.create()
+    UserSession.objects.create(user=User.objects.first(), session_key=session.session_key, ip="127.0.0.1")
     began = time.monotonic()
     backup = original.manage("backup", tmp_path / "backups").strip()
     backed_up = time.monotonic()
     assert "lacks" not in copy.manage("restore", backup)
     print(f"backed up in {backed_up - began:.1f} s, restored in {time.monotonic() - backed_up:.1f} s")
 
-    assert copy.rows() == original.rows() | {"outbox_hold": 1}
+    assert copy.rows() == original.rows() | {"outbox_hold": 1, "django_session": 0, "usersessions_usersession": 0}
     assert sql(copy.database_url, "SELECT 1 FROM pg_stats WHERE tablename = 'clusters_school'")
     next_id = "SELECT nextval(pg_get_serial_sequence('ledger_sharedinvoice', 'id'))"
     assert sql(copy.database_url, next_id)[0][0] > sql(original.database_url, next_id)[0][0] + 10_000

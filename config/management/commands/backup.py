@@ -15,6 +15,8 @@ from config.copies import DOCUMENTS, named_files, run_postgres
 
 NAME = "portal-%Y-%m-%dT%H%M%SZ"
 NAMES = "portal-????-??-??T??????Z"
+LEFT_EMPTY = ["django_session", "usersessions_usersession", "outbox_hold"]
+"""Whoever reads the key of a session can use it. A copy is always on hold when it is restored."""
 TRIES = 5
 """For each file: one download that breaks off among thousands must not cost the whole backup."""
 
@@ -39,8 +41,7 @@ class Command(BaseCommand):
         unfinished = backup.with_suffix(".unfinished")
         unfinished.mkdir(parents=True, mode=0o700)
         try:
-            # A copy is always on hold when it is restored, so whether this portal is doesn't matter.
-            dump = ["--format=directory", "--jobs=2", "--exclude-table-data=outbox_hold"]
+            dump = ["--format=directory", "--jobs=2", *(f"--exclude-table-data={table}" for table in LEFT_EMPTY)]
             run_postgres("pg_dump", *dump, f"--file={unfinished / 'database'}")
             missing = copy_files(unfinished / "files", earlier[-1] / "files" if earlier else None)
             os.sync()

@@ -21,7 +21,7 @@ OWNED = """
 
 
 class Command(BaseCommand):
-    """Run by the owner of the tables. The account can then neither empty tables nor switch off the triggers that keep
+    """Run by the owner of the tables. The account then can't TRUNCATE tables or switch off the triggers that keep
     issued money, agreed minutes and history."""
 
     help = "Grant an account of PostgreSQL what the portal needs to run, and no more."
