@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from django.conf import settings
 from django.contrib.sessions.backends import cached_db
 from django.contrib.sessions.backends.base import UpdateError
+from django.core.cache import caches
 from django.core.cache.backends.redis import RedisCache
 from django.utils import timezone
 from redis.exceptions import ConnectionError as CacheAway
@@ -42,11 +43,11 @@ class SessionStore(cached_db.SessionStore):
         return data
 
     def save(self, must_create=False):
-        """If the database no longer has it, the cache forgets it too: otherwise every page would fail."""
+        """If the database can't save it, the cache forgets its copy: every page would fail while only that is left."""
         try:
             super().save(must_create)
         except UpdateError:
-            self.delete()
+            caches[settings.SESSION_CACHE_ALIAS].delete(self.cache_key)
             raise
 
     def get_expiry_age(self, **kwargs):

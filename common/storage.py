@@ -1,6 +1,7 @@
 """The folder in which uploaded files are kept. What can't be kept leaves nothing behind, and the form says so."""
 
 import logging
+import os
 import shutil
 from contextlib import suppress
 from pathlib import Path
@@ -42,7 +43,10 @@ class Folder(FileSystemStorage):
     def path(self, name):
         """Where the file is. No link may lead out of the folder: root, who makes the backups, would follow it."""
         path = super().path(name)
-        if not Path(path).resolve().is_relative_to(Path(self.location).resolve()):
+        folder = Path(self.location)
+        if folder.is_symlink() and folder.lstat().st_uid not in (0, os.geteuid()):
+            raise SuspiciousFileOperation("MEDIA_ROOT is a link that another account has made.")
+        if not Path(path).resolve().is_relative_to(folder.resolve()):
             raise SuspiciousFileOperation(f"{name} leads out of MEDIA_ROOT.")
         return path
 

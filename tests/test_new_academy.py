@@ -4,8 +4,9 @@ from datetime import date
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
-from clusters.models import Group, School
+from clusters.models import Group, School, Succession
 from clusters.successions import actions as successions
 from clusters.successions.pupils import fill_in_pupils
 from funding.models import Budget
@@ -87,3 +88,13 @@ def test_an_academy_that_is_added_early_pays_no_fee_beside_its_old_school(cast, 
     this_year, next_year = (fees.bill_of(cast.partnership, year).amounts for year in (2026, 2027))
     assert (this_year[cast.brook_lane], early in this_year) == (300_00, False)
     assert (next_year[early], cast.brook_lane in next_year) == (300_00, False)
+
+
+def test_an_old_neighbour_without_pupil_numbers_pays_beside_the_school_that_it_takes_in(cast):
+    neighbour = factories.school("Willow Primary School", opened_on=date(1990, 9, 1), pupils=None)
+    factories.membership(cast.partnership, neighbour)
+    School.objects.filter(pk=cast.brook_lane.pk).update(closes_on=date(2027, 8, 31))
+    Succession.objects.filter(pk=follows(neighbour, cast.brook_lane).pk).update(confirmed_at=timezone.now())
+    FeeScheme.objects.create(group=cast.partnership, partner_pence=0, school_pence=300_00, pupil_pence=0)
+
+    assert {neighbour, cast.brook_lane} <= fees.bill_of(cast.partnership, 2026).amounts.keys()

@@ -35,12 +35,13 @@ __all__ = ["draft", "minibus", "money", "need", "now", "share"]
 
 def test_an_urgent_request_whose_decider_has_left_their_school(cast, money):
     money.sits(cast.third, cast.ferndale, awards_reserve=True)
-    money.request(50_000, is_urgent=True)
+    for _ in range(2):
+        money.request(20_000, is_urgent=True)
     assert "Choose who decides an urgent request" not in to_do(cast.organiser)
 
     leave(user=cast.third)
 
-    assert "Choose who decides an urgent request" in to_do(cast.organiser)
+    assert to_do(cast.organiser).count("Choose who decides an urgent request") == 1
 
 
 @pytest.mark.parametrize("is_alone", [True, False])
@@ -84,7 +85,10 @@ def recharge(cast, asked):
 
 
 @pytest.mark.parametrize("is_vacant", [True, False])
-def test_whoever_is_owed_hears_that_nobody_is_reminded(cast, recharge, now, news_to, is_vacant):
+def test_whoever_is_owed_hears_once_that_nobody_is_reminded(cast, recharge, now, news_to, is_vacant):
+    second = shared(cast, cast.cluster, cast.ferndale, by=cast.organiser)
+    shares.agree(second.shares.get(), by=cast.third)
+    ledger.issue(second, by=cast.organiser)
     if is_vacant:
         leave(school=cast.ferndale)
     now.shift(timedelta(weeks=12))
@@ -161,6 +165,17 @@ def test_offering_help_after_the_head_who_asked_has_left(cast, offer, sign_in):
     offered = submit(sign_in(cast.organiser), "partnerships:help_offer", offer.pk, text="Come and see")
 
     assert "Your offer is saved. Nobody at Moss Bank" in words(offered)
+
+
+def test_accepting_help_from_a_school_whose_people_have_left(cast, offer, sign_in):
+    support.offer(offer, text="Come and see", by=cast.organiser)
+    leave(school=cast.brook_lane)
+    client = sign_in(cast.member)
+
+    accepted = submit(client, "partnerships:accept_help", offer.pk)
+    written = submit(client, "partnerships:write_what_changed", offer.pk, title="Calm", changed="Zones")
+
+    assert ["Nobody at Brook Lane" in words(page) for page in (accepted, written)] == [True, True]
 
 
 def test_the_business_manager_who_offered_help_is_asked_what_changed(cast, offer, sign_in, told):

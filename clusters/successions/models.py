@@ -29,8 +29,9 @@ def opens_in_place(school, successor):
 
 
 def _is_new(school, successor):
-    """Whether `successor` opens in place of `school` or, whatever its dates say, hasn't been in a census yet."""
-    return opens_in_place(school, successor) or (successor.pupils is None and school.pupils is not None)
+    """Whether `successor` opens in place of `school`, or is too young to have been in a census."""
+    is_old = successor.opened_on and successor.opened_on <= timezone.localdate() - LONG_BEFORE
+    return opens_in_place(school, successor) or (not is_old and successor.pupils is None and school.pupils is not None)
 
 
 def day_of_move(school, successor):

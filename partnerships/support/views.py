@@ -122,8 +122,7 @@ def help_offer(request, offer):
     def act(form):
         actions.offer(offer, text=form.cleaned_data["text"], by=request.user)
 
-    name = asked.school.short_name
-    nobody = "" if heads_by_school([asked.school])[asked.school_id] else members.NOBODY_THERE.format(name)
+    name, nobody = asked.school.short_name, _why_not_told(offer, asked.school)
     declined = "Your answer is saved." if nobody else f"{name} will hear that you can’t help this time."
     if request.POST.get("text", "").split() not in ([], offer.text.split()):
         declined += " We haven’t sent what you typed."
@@ -155,19 +154,26 @@ def accept_help(request, offer):
     if offer.accepted_at and request.method == "GET":  # the email links here
         return redirect(offer)
     stopped = actions.STOPPED if offer.request.closed_at and not offer.accepted_at else ""
+    name, nobody = offer.school.short_name, _why_not_told(offer, offer.school)
     return form_page(
         request,
         None,
         lambda _: actions.accept(offer, by=request.user),
-        title=f"Accept {possessive(offer.school.short_name)} offer of help?",
+        title=f"Accept {possessive(name)} offer of help?",
         lead=f"“{offer.text}”" if offer.text else "",
-        happens=[f"{offer.school.short_name} gets an email, and you agree on a day", "You can accept other offers too"],
-        shows=(str(offer.offered_at), f"{offer.school.short_name} has changed its offer. Please read it again."),
+        happens=[nobody or f"{name} gets an email, and you agree on a day", "You can accept other offers too"],
+        shows=(str(offer.offered_at), f"{name} has changed its offer. Please read it again."),
         button="Accept",
         refusal=f"{offer.school} can’t help this time." if offer.declined_at else stopped,
-        done=f"We’re telling {offer.school.short_name}. Next, agree a date.",
+        done=f"{nobody}." if nobody else f"We’re telling {name}. Next, agree a date.",
         back=offer,
     )
+
+
+def _why_not_told(offer, school):
+    """A sentence, without its full stop, if nobody at `school` gets the emails about `offer`; else empty."""
+    is_told = heads_by_school([school])[school.pk] or (school == offer.school and who_offered(offer))
+    return "" if is_told else members.NOBODY_THERE.format(school.short_name)
 
 
 @requires(Permission.HELP_VIEW, on=HelpOffer)
@@ -214,6 +220,12 @@ def write_what_changed(request, offer):
     other, group = offer.other(school), offer.request.group
     is_asked, readers = offer.written_for == other, f"everyone in {group} and the council’s governance officers"
     lead = f"{other.short_name} wrote this. Is it right?" if is_asked else f"Write it with {other.short_name}."
+
+    def done(offer):
+        if offer.story:
+            return f"Shared with {group}."
+        return f"{_why_not_told(offer, other) or f'We’re asking {other.short_name}'}."
+
     return form_page(
         request,
         WriteForm(request.POST or None, instance=copy.copy(offer)),
@@ -235,7 +247,7 @@ def write_what_changed(request, offer):
         button="Agree" if is_asked else "Send it",
         instead=("Don’t share this", keep_private, "It isn’t shared.") if offer.written_for else None,
         refusal=actions.why_not_written(offer),
-        done=lambda offer: f"Shared with {group}." if offer.story else f"We’re asking {other.short_name}.",
+        done=done,
         back=offer,
     )
 

@@ -3,6 +3,7 @@
 import json
 import re
 from datetime import timedelta
+from unittest.mock import patch
 
 import pytest
 import time_machine
@@ -13,6 +14,7 @@ from django.contrib.sessions.backends.base import UpdateError
 from django.contrib.sessions.models import Session
 from django.core import mail
 from django.core.cache import caches
+from django.db import OperationalError
 from django.utils import timezone
 from fido2 import cose, utils, webauthn
 
@@ -58,6 +60,13 @@ def test_a_session_that_cannot_be_saved_leaves_the_cache(browser):
         session.save()
 
     assert browser.get("/account/settings/").url.startswith("/account/login/")
+
+
+def test_a_fault_of_the_database_while_saving_signs_nobody_out(browser):
+    with patch.object(Session, "save", side_effect=OperationalError), pytest.raises(UpdateError):
+        browser.session.save()
+
+    assert is_signed_in(browser)
 
 
 def test_a_busy_session_ends_after_a_day(browser):

@@ -1,10 +1,11 @@
-"""Which backups are deleted. tests/trials/test_restore.py makes and restores real ones."""
+"""Which backups are deleted, and what isn't copied. tests/trials/test_restore.py makes and restores real ones."""
 
 import pytest
 from django.core.management import CommandError, call_command
 from django.db import connection
 
 from config.copies import run_postgres
+from config.management.commands.backup import copy_files
 from devtools.services import postgres_program
 
 
@@ -40,3 +41,13 @@ def test_a_backup_uses_the_tls_settings_of_the_portal(db, monkeypatch):
 
     with pytest.raises(CommandError, match='invalid sslmode value: "unknown"'):
         run_postgres(postgres_program("pg_dump"), "--schema-only")
+
+
+@pytest.mark.parametrize("name", ["../../older/toc.dat", "{media}/documents/paper"])
+def test_a_forged_name_makes_the_backup_write_nothing_elsewhere(tmp_path, monkeypatch, settings, name):
+    settings.MEDIA_ROOT = tmp_path / "media"
+    name = name.format(media=settings.MEDIA_ROOT)
+    monkeypatch.setattr("config.management.commands.backup.named_files", lambda: {name})
+
+    assert copy_files(tmp_path / "backup" / "files", None) == [name]
+    assert not any(tmp_path.iterdir())

@@ -156,3 +156,10 @@ def test_ctrl_c_does_not_leave_the_workers_on_another_release_than_web(server):
     _, asked = interrupt(server, SWITCH, happens=CTRL_C, while_="restart portal-web")
 
     assert asked[-1] == "systemctl restart portal-worker portal-beat"
+
+
+def test_the_cache_is_emptied_before_the_portal_starts_and_may_be_away(server):
+    _, asked = restore(server, happens="exit 1", while_="cache.clear()", DOES_NOT_START="yes")
+
+    assert "cache.clear()" in asked[-2]
+    assert asked[-1].startswith("systemctl start")

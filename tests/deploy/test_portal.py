@@ -3,6 +3,7 @@
 import re
 from importlib.machinery import SourceFileLoader
 from importlib.util import module_from_spec, spec_from_loader
+from unittest.mock import Mock
 
 import pytest
 from django.conf import settings
@@ -69,3 +70,16 @@ def test_a_new_installation_makes_up_a_password_for_redis(portal, tmp_path, monk
     portal.write_settings(settings.BASE_DIR, "portal.example.org")
 
     assert re.fullmatch(r"redis://:[0-9a-f]{48}@127\.0\.0\.1:6379/0", portal.setting("REDIS_URL", portal.SETTINGS))
+
+
+@pytest.mark.parametrize("lacks_tables", [True, False])
+def test_going_back_migrates_only_if_that_release_lacks_tables(portal, tmp_path, monkeypatch, lacks_tables):
+    migrated = []
+    monkeypatch.setattr(portal, "PREVIOUS", tmp_path)
+    monkeypatch.setattr(portal, "manage", Mock(side_effect=portal.Refused if lacks_tables else None))
+    monkeypatch.setattr(portal, "migrate", migrated.append)
+    monkeypatch.setattr(portal, "switch_to", Mock())
+
+    portal.back()
+
+    assert migrated == [tmp_path] * lacks_tables

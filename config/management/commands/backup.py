@@ -70,6 +70,9 @@ def copy_files(target, earlier):
     Returns the names of documents that are missing."""
     missing = []
     for name in sorted(named_files()):
+        if name.startswith("/") or ".." in Path(name).parts:  # no upload is named so: root would write anywhere
+            missing.append(name)
+            continue
         file = target / name
         file.parent.mkdir(parents=True, exist_ok=True)
         is_document = name.startswith(DOCUMENTS)
