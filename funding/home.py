@@ -1,6 +1,7 @@
 """What waits for someone of the money that their groups award. Nobody else is asked about."""
 
 from django.urls import reverse
+from django.utils import timezone
 
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import MONEY_MANAGERS, WHO_MAY, Permission
@@ -9,7 +10,7 @@ from common.money import pounds
 from common.todo import ToDo, soonest
 from common.wording import count
 from funding.models import Budget, FundingRequest, Instalment, PanelMember, Round
-from funding.panel.seats import why_not_answered_by
+from funding.panel.seats import who_awards_reserve, why_not_answered_by
 from ledger.parties import former_schools_of, works_at
 
 
@@ -19,7 +20,7 @@ def waiting_for(user):
         return []
     disagreements = _to_answer(user, FundingRequest.objects.filter(budget__group__in=_run_by(user)))
     payments = [*_to_move(user), *_to_pay(user)]
-    return soonest([*_panels(user), *_own(user), *disagreements, *_to_plan(user), *payments])
+    return soonest([*_panels(user), *_own(user), *disagreements, *_to_plan(user), *_nobody_decides(user), *payments])
 
 
 def waiting_in(authority, officer):
@@ -76,17 +77,14 @@ def _to_answer(user, requests):
 
 
 def _to_plan(user):
-    """Money for which schools can't ask yet, urgent requests that nobody can decide, panels whose meeting was
-    cancelled, and those that left a request undecided."""
+    """Money for which schools can't ask yet, panels whose meeting was cancelled, and those that left a request
+    undecided."""
     groups = roles_of(user).places_with("group", WHO_MAY[Permission.FUNDING_RUN])
     for budget in Budget.objects.without_panel(groups) if groups else ():
         text, page = "Plan when the panel meets", "funding:plan_rounds"
         if budget.has_sent_back:
             text, page = "Plan a panel for a request that was sent back", "funding:new_round"
         yield ToDo(text, str(budget), "Plan", reverse(page, args=[budget.pk]), about=budget.group)
-    for budget in Budget.objects.with_nobody_for_urgent_requests(groups) if groups else ():
-        url = reverse("funding:choose_panel", args=[budget.pk])
-        yield ToDo("Choose who decides an urgent request", str(budget), "Choose", url, about=budget.group)
     for panel in Round.objects.unfinished(groups) if groups else ():
         budget = panel.budget
         if panel.meeting and panel.meeting.cancelled_at:
@@ -95,6 +93,16 @@ def _to_plan(user):
         else:
             text = f"The panel of {dates.short_day(panel.meets_on)} left a request undecided"
             yield ToDo(text, str(budget), "Open", budget.get_absolute_url(), about=budget.group)
+
+
+def _nobody_decides(user):
+    """Budgets with an urgent request, where whoever awards from the reserve has left or has an interest."""
+    groups = roles_of(user).places_with("group", WHO_MAY[Permission.FUNDING_RUN])
+    urgent = FundingRequest.objects.undecided().filter(round=None, budget__group__in=groups)
+    urgent = urgent.filter(budget__group__closed_at=None).select_related("budget__group", "school").order_by("pk")
+    for budget in dict.fromkeys(asks.budget for asks in urgent if not who_awards_reserve(asks)):
+        text, url = "Nobody can decide an urgent request", reverse("funding:choose_panel", args=[budget.pk])
+        yield ToDo(text, str(budget), "Choose", url, timezone.localdate(), budget.group)
 
 
 def _to_move(user):

@@ -99,13 +99,6 @@ class BudgetQuerySet(ScopedQuerySet):
         rows = rows.filter(never_planned | Q(~Exists(rounds.open()), has_sent_back=True))
         return rows.select_related("group").order_by("pk")
 
-    def with_nobody_for_urgent_requests(self, groups):
-        """Those of open `groups` where one waits, and nobody is left who awards from the reserve or is asked to."""
-        urgent = FundingRequest.objects.undecided().filter(budget=OuterRef("pk"), round=None)
-        deciders = PanelMember.objects.still_there().filter(budget=OuterRef("pk"), awards_reserve=True)
-        rows = self.filter(Exists(urgent), ~Exists(deciders), group__in=groups, group__closed_at=None)
-        return rows.select_related("group").order_by("pk")
-
     def in_year(self, year):
         """Those that begin in the school year from September of `year`."""
         return self.filter(first_day__range=(f"{year}-09-01", f"{year + 1}-08-31"))

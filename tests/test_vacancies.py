@@ -33,15 +33,18 @@ from tests.test_who_can_act import leave, money, shared, to_do
 __all__ = ["draft", "minibus", "money", "need", "now", "share"]
 
 
-def test_an_urgent_request_whose_decider_has_left_their_school(cast, money):
+@pytest.mark.parametrize("leaves", [True, False])
+def test_urgent_requests_whose_decider_has_left_or_has_an_interest(cast, money, leaves):
     money.sits(cast.third, cast.ferndale, awards_reserve=True)
-    for _ in range(2):
-        money.request(20_000, is_urgent=True)
-    assert "Choose who decides an urgent request" not in to_do(cast.organiser)
+    request, _ = (money.request(20_000, is_urgent=True) for _ in range(2))
+    assert "Nobody can decide an urgent request" not in to_do(cast.organiser)
 
-    leave(user=cast.third)
+    if leaves:
+        leave(user=cast.third)
+    else:
+        panel.declare(request, person=cast.third, interest="My sister works there", by=cast.third)
 
-    assert to_do(cast.organiser).count("Choose who decides an urgent request") == 1
+    assert to_do(cast.organiser).count("Nobody can decide an urgent request") == 1
 
 
 @pytest.mark.parametrize("is_alone", [True, False])

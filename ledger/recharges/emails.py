@@ -54,7 +54,7 @@ def _nobody_manages(fund, *, owed):
 
 
 def _nobody_there(school, recharges):
-    """Whoever waits for the money of a `school` without leaders: one line in their summary, however much is late."""
+    """Whoever waits for the money of a `school` without leaders, in their summary."""
     line = f"A payment from {school} is overdue, and nobody there gets our reminders. Please contact the school"
     for payee, recharge in {each.payee: each for each in recharges}.items():
         outbox.tell(line, to=_who_waits(payee), about=school, url=recharge.get_absolute_url(), must_act=True)

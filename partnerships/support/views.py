@@ -220,12 +220,8 @@ def write_what_changed(request, offer):
     other, group = offer.other(school), offer.request.group
     is_asked, readers = offer.written_for == other, f"everyone in {group} and the council’s governance officers"
     lead = f"{other.short_name} wrote this. Is it right?" if is_asked else f"Write it with {other.short_name}."
-
-    def done(offer):
-        if offer.story:
-            return f"Shared with {group}."
-        return f"{_why_not_told(offer, other) or f'We’re asking {other.short_name}'}."
-
+    nobody = _why_not_told(offer, other)
+    sent = f"{nobody}." if nobody else f"We’re asking {other.short_name}."
     return form_page(
         request,
         WriteForm(request.POST or None, instance=copy.copy(offer)),
@@ -235,7 +231,7 @@ def write_what_changed(request, offer):
         happens=[
             f"If you change nothing, {readers} can read it"
             if is_asked
-            else f"{other.short_name} is asked whether it is right",
+            else nobody or f"{other.short_name} is asked whether it is right",
             f"If you change something, {other.short_name} is asked again"
             if is_asked
             else f"Once you both agree, {readers} can read it",
@@ -247,7 +243,7 @@ def write_what_changed(request, offer):
         button="Agree" if is_asked else "Send it",
         instead=("Don’t share this", keep_private, "It isn’t shared.") if offer.written_for else None,
         refusal=actions.why_not_written(offer),
-        done=done,
+        done=lambda offer: f"Shared with {group}." if offer.story else sent,
         back=offer,
     )
 

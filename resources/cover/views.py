@@ -195,19 +195,21 @@ def _offer(request, cover, person, *, then):
     if len(own) > 1 and len(schools) == 1:  # the form doesn't ask which
         rows.append(("You’re answering for", schools[0]))
     pays = "" if cover.is_free else ". Once your school has confirmed them, they go on the monthly recharge"
+    nobody = members.why_not_told(cover.school)
+    told = "Your school gets an email" if nobody else "Both schools get an email"
     return form_page(
         request,
         form,
         lambda form: actions.accept(cover, **form.answer, by=person) and redirect(then),
         title=f"Cover at {cover.school}",
         rows=rows,
-        warnings=[f"{nobody}."] if (nobody := members.why_not_told(cover.school)) else [],
+        warnings=[f"{nobody}."] if nobody else [],
         happens=[
             "The first school that accepts sends someone, and continues to pay them",
             f"{cover.school} says afterwards how many hours it was{pays}",
-            "Both schools get an email. It has already begun, so you can’t take this back here"
+            f"{told}. It has already begun, so you can’t take this back here"
             if cover.has_begun
-            else "Both schools get an email. Until it starts you can still say that nobody can come after all",
+            else f"{told}. Until it starts you can still say that nobody can come after all",
         ],
         button="Accept",
         refusal=refusal,

@@ -87,4 +87,5 @@ def _what_was_saved(row, other):
         return "Both schools have agreed it."
     if is_deserted(other):
         return f"Saved. {DESERTED.format(other)}"
-    return f"Saved. {members.why_not_told(other) or f'{other} is asked to confirm it'}."
+    nobody = members.why_not_told(other)
+    return f"Saved. {nobody}." if nobody else f"Saved. {other} is asked to confirm it."

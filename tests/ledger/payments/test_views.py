@@ -86,7 +86,7 @@ def test_queries_of_a_payment(seven, sign_in, recharges):
     recharge, client = invoice.recharges.get(debtor_school=seven.schools[1]), sign_in(seven.heads[1])
 
     pages = [recharge.get_absolute_url(), page("pay", recharge), page("undo_payment", payments[recharge])]
-    assert [queries(client, url) for url in pages] == [7, 3, 5]
+    assert [queries(client, url) for url in pages] == [7, 3, 6]
     assert queries(sign_in(seven.heads[0]), reverse("ledger:to_confirm")) == 4
 
 

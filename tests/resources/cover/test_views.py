@@ -317,7 +317,7 @@ def test_the_pages_take_few_queries(cast, need, site_manager, sign_in, count):
     theirs = [page("cover_request", request), page("offer_cover", request), page("withdraw_cover", accepted)]
 
     assert [queries(sign_in(cast.sbm), url) for url in ours] == [6, 10, 4, 4]
-    assert [queries(sign_in(cast.organiser), url) for url in theirs] == [6, 8, 8]
+    assert [queries(sign_in(cast.organiser), url) for url in theirs] == [6, 9, 9]
 
 
 def test_the_only_school_among_partners_reads_that_there_is_nobody_to_ask(cast, sign_in):
