@@ -43,7 +43,7 @@ class SessionStore(cached_db.SessionStore):
         return data
 
     def save(self, must_create=False):
-        """If the database can't save it, the cache forgets its copy: every page would fail while only that is left."""
+        """Drop the cached copy if the database can't save it. A session that only the cache has fails on every page."""
         try:
             super().save(must_create)
         except UpdateError:

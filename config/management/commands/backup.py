@@ -70,7 +70,7 @@ def copy_files(target, earlier):
     Returns the names of documents that are missing."""
     missing = []
     for name in sorted(named_files()):
-        if name.startswith("/") or ".." in Path(name).parts:  # no upload is named so: root would write anywhere
+        if name.startswith("/") or ".." in Path(name).parts:  # forged, to make root write outside the backup
             missing.append(name)
             continue
         file = target / name
