@@ -46,8 +46,8 @@ class KeepPrivate:
     def __call__(self, request):
         response = self.get_response(request)
         has_secret = request.resolver_match and "token" in request.resolver_match.kwargs
-        is_signing_in = request.path_info.startswith("/account/")
-        if has_secret or is_signing_in or request.method == "POST" or request.user.is_authenticated:
+        is_account_page = request.path_info.startswith("/account/")
+        if has_secret or is_account_page or request.method == "POST" or request.user.is_authenticated:
             response.headers.setdefault("Cache-Control", "private, no-store")
         if has_secret:
             response.headers.setdefault("Referrer-Policy", "origin")

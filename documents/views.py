@@ -74,7 +74,7 @@ def list_(request, group):
         "group": group,
         "page": page_of(group.documents.not_withdrawn().for_listing(), request),
         "may_manage": may_manage,
-        "and_back": f"?next={quote(request.get_full_path())}" if request.GET else "",
+        "next_query": f"?next={quote(request.get_full_path())}" if request.GET else "",
         "withdrawn": group.documents.withdrawn().for_listing() if may_manage else [],
     }
     return render(request, "documents/list.html", context)

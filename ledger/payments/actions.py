@@ -146,13 +146,13 @@ def why_not_undone_by(user, payment):
     if payment.is_credited:
         return "This was cancelled, so anything already paid must be refunded. Record that payment."
     payer, payee = payment.payer, payment.payee
-    has_leaders = is_member(payer) and not is_deserted(payer)
-    if payment.confirmed_at and has_leaders and not speaks_for(payer, user):
+    payer_decides = is_member(payer) and not is_deserted(payer)
+    if payment.confirmed_at and payer_decides and not speaks_for(payer, user):
         if not members.budget_holders([payer]):
             return f"This payment is confirmed. Only {payer} can undo it, once it has someone in the portal again."
         return f"This payment is confirmed. Ask the business manager of {payer} to undo it."
     manages = manages_money(payment.recharge.invoice.group_id, user)
-    if payment.confirmed_at and not has_leaders and (not manages or works_at(payee, user)):
+    if payment.confirmed_at and not payer_decides and (not manages or works_at(payee, user)):
         other = f", and doesn’t work at {payee}," if is_member(payee) else ""
         return f"This payment is confirmed. Someone who manages the group’s money{other} must undo it."
     return ""

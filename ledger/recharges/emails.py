@@ -37,11 +37,13 @@ def late(recharges, *, by):
         },
     )
     for school, leaders in people:
+        if leaders:
+            continue
         theirs = [each for each in recharges if each.payer == school]
-        if school.is_closed and not leaders:
+        if school.is_closed:
             _nobody_to_remind(school, theirs)
-        elif not leaders:
-            _nobody_there(school, theirs)
+        else:
+            _school_has_no_leaders(school, theirs)
     for fund, its_managers in managers:
         if not its_managers:
             _nobody_manages(fund, owed={each.payee for each in recharges if each.payer == fund})
@@ -53,8 +55,8 @@ def _nobody_manages(fund, *, owed):
     outbox.tell(line, to=members.budget_holders(owed), about=fund.group, must_act=True)
 
 
-def _nobody_there(school, recharges):
-    """Whoever waits for the money of a `school` without leaders, in their summary."""
+def _school_has_no_leaders(school, recharges):
+    """Whoever waits for the money of `school`, which is still open, in their summary."""
     line = f"A payment from {school} is overdue, and nobody there gets our reminders. Please contact the school"
     for payee, recharge in {each.payee: each for each in recharges}.items():
         outbox.tell(line, to=_who_waits(payee), about=school, url=recharge.get_absolute_url(), must_act=True)

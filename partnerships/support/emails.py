@@ -56,12 +56,17 @@ def _cannot_help(offer):
 
 def accepted(offer, *, by):
     """The school that offered, and its business manager if the offer was theirs."""
-    _send("accepted", offer, offer.school, also=who_offered(offer), by=by)
+    _send("accepted", offer, offer.school, by=by)
 
 
 def who_offered(offer):
     """Whoever made `offer`, as a list that is empty once they have left."""
     return [offer.offered_by] if offer.offered_by and offer.offered_by.has_perm(Permission.HELP_OFFER, offer) else []
+
+
+def who_is_told(offer, school):
+    """The head teachers of `school`, which is one of the two; at the school that helps, also whoever made `offer`."""
+    return [*heads_by_school([school])[school.pk], *(who_offered(offer) if school == offer.school else [])]
 
 
 def closed(request, offers, *, by):
@@ -79,15 +84,13 @@ def written(offer, *, by):
     asked = offer.other(offer.written_for)
     for school in (asked, offer.written_for):
         outbox.take_back(_keeps_private(school), about=offer)
-    also = who_offered(offer) if asked == offer.school else []
-    _send("written", offer, asked, also=also, by=by, may_repeat=True)  # the same words may be sent again after a no
+    _send("written", offer, asked, by=by, may_repeat=True)  # the same words may be sent again after a no
 
 
 def kept_private(offer, school, *, by):
     """The other school, which wrote it or was asked about it."""
     Email.objects.about(offer).filter(template="partnerships/support/emails/written").withdraw()
-    other = offer.other(school)
-    to = [*heads_by_school([other])[other.pk], *(who_offered(offer) if other == offer.school else [])]
+    to = who_is_told(offer, offer.other(school))
     outbox.tell(_keeps_private(school), to=set(to), about=offer, must_act=True, by=by)
 
 
@@ -95,6 +98,6 @@ def _keeps_private(school):
     return f"{school} would rather not share what changed"
 
 
-def _send(template, offer, school, *, also=(), by, **options):
-    to = [*heads_by_school([school])[school.pk], *also]
+def _send(template, offer, school, *, by, **options):
+    to = who_is_told(offer, school)
     outbox.send(f"partnerships/support/emails/{template}", to=to, about=offer, by=by, offer=offer, **options)

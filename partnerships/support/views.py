@@ -17,7 +17,7 @@ from common.school_days import first_of_year
 from common.wording import count, possessive
 from partnerships.models import NeedsAudit
 from partnerships.support import actions
-from partnerships.support.emails import heads_by_school, who_offered
+from partnerships.support.emails import heads_by_school, who_is_told, who_offered
 from partnerships.support.forms import AskForm, OfferForm, StrengthsForm, VisitForm, WriteForm
 from partnerships.support.models import HelpDay, HelpOffer, HelpRequest, Strengths
 from partnerships.years import year_of
@@ -172,8 +172,7 @@ def accept_help(request, offer):
 
 def _why_not_told(offer, school):
     """A sentence, without its full stop, if nobody at `school` gets the emails about `offer`; else empty."""
-    is_told = heads_by_school([school])[school.pk] or (school == offer.school and who_offered(offer))
-    return "" if is_told else members.NOBODY_THERE.format(school.short_name)
+    return "" if who_is_told(offer, school) else members.NOBODY_THERE.format(school.short_name)
 
 
 @requires(Permission.HELP_VIEW, on=HelpOffer)
