@@ -125,7 +125,10 @@ def test_answering_the_question_of_someone_who_has_left(cast, asked, sign_in):
     leave(school=cast.ferndale)
     client, url = sign_in(cast.organiser), reverse("ledger:reply", args=[asked.invoice_id], query={"share": asked.pk})
 
-    assert f"Your answer is saved. Nobody at {cast.ferndale}" in words(press(client, client.get(url), reply="The bus"))
+    answered = press(client, client.get(url), reply="The bus")
+
+    assert f"Your answer is saved. Nobody at {cast.ferndale}" in words(answered)
+    assert answered.redirect_chain == [(asked.invoice.get_absolute_url(), 302)]
 
 
 def test_a_booking_of_a_school_whose_people_have_left(cast, draft, sign_in, now):

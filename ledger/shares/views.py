@@ -69,10 +69,10 @@ def reply(request, invoice):
 
     def act(form):
         said = form.cleaned_data
-        return actions.reply(said["share"], text=said["reply"], seen=request.POST.get("seen"), by=request.user)
+        return actions.reply(said["share"], text=said["reply"], seen=request.POST.get("seen"), by=request.user).invoice
 
-    def done(share):
-        if nobody := members.why_not_told(share.school):
+    def done(_):
+        if nobody := members.why_not_told(form.cleaned_data["share"].school):
             return f"Your answer is saved. {nobody}."
         return "We’ve sent your answer and asked the school to agree again."
 

@@ -165,7 +165,7 @@ def accept_help(request, offer):
         shows=(str(offer.offered_at), f"{name} has changed its offer. Please read it again."),
         button="Accept",
         refusal=f"{offer.school} can’t help this time." if offer.declined_at else stopped,
-        done=f"{nobody}." if nobody else f"We’re telling {name}. Next, agree a date.",
+        done=f"You’ve accepted. {nobody}." if nobody else f"We’re telling {name}. Next, agree a date.",
         back=offer,
     )
 
@@ -220,7 +220,7 @@ def write_what_changed(request, offer):
     is_asked, readers = offer.written_for == other, f"everyone in {group} and the council’s governance officers"
     lead = f"{other.short_name} wrote this. Is it right?" if is_asked else f"Write it with {other.short_name}."
     nobody = _why_not_told(offer, other)
-    sent = f"{nobody}." if nobody else f"We’re asking {other.short_name}."
+    sent = f"Saved. {nobody}." if nobody else f"We’re asking {other.short_name}."
     return form_page(
         request,
         WriteForm(request.POST or None, instance=copy.copy(offer)),

@@ -258,7 +258,9 @@ def withdraw_cover(request, cover):
     elif not asked_again:
         others = "There’s no other school that we can ask"
     told = [*emails.who_is_told(cover), *members.budget_holders(asked_again)]
-    done = f"We’re telling {cover.school}{' and asking the other schools again' if asked_again else ''}"
+    done = f"We’re telling {cover.school}{' and asking the other schools again' if asked_again else ''}."
+    if nobody := members.why_not_told(cover.school):
+        done = f"Saved. {nobody}."
     return form_page(
         request,
         ReasonForm(request.POST or None, question="Why can’t anyone come?"),
@@ -270,7 +272,7 @@ def withdraw_cover(request, cover):
         button=f"Tell {cover.school}",
         stops=True,
         refusal="" if cover.can_be_withdrawn else "Only cover that was accepted and hasn’t begun can be withdrawn.",
-        done=f"{members.why_not_told(cover.school) or done}.",
+        done=done,
         back=cover,
     )
 
